@@ -257,6 +257,7 @@ public sealed class ScaleTests(Chromium chromium)
         Task NextPollAsync() => view.Page.WaitForResponseAsync(response =>
             response.Status == (int)HttpStatusCode.NotModified && response.Url.Contains("/overview?", StringComparison.Ordinal));
 
-        int Transferred() => wire.Connections.Sum(connection => connection.Requests.ToArray().Length + connection.Answers.ToArray().Length);
+        int Transferred() =>
+            wire.Connections.Sum(connection => connection.Requests.ToArray().Length + connection.Responses.ToArray().Length);
     }
 }

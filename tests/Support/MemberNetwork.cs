@@ -11,7 +11,7 @@ internal sealed class MemberNetwork
     private readonly ConcurrentDictionary<string, Port> _ports = new();
     private readonly ConcurrentDictionary<End, (string From, string To)> _opened = new();
 
-    private TaskCompletionSource _mended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _healed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile string? _refusing;
 
     /// <summary>Called for each frame, with its sender and receiver.</summary>
@@ -30,11 +30,11 @@ internal sealed class MemberNetwork
     public void Cut(string from, string to) => _cuts[(from, to)] = true;
 
     /// <summary>Heals a cut. Channels between the two members break, because dropped frames are never resent.</summary>
-    public void Mend(string from, string to)
+    public void Heal(string from, string to)
     {
         if (_cuts.TryRemove((from, to), out _))
         {
-            Interlocked.Exchange(ref _mended, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+            Interlocked.Exchange(ref _healed, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
             Break(ends => ends == (from, to) || ends == (to, from));
         }
     }
@@ -67,22 +67,22 @@ internal sealed class MemberNetwork
         }
     }
 
-    private async Task<IFrameChannel> DialAsync(string from, string to, CancellationToken cancellationToken)
+    private async Task<IFrameChannel> ConnectAsync(string from, string to, CancellationToken cancellationToken)
     {
         // A channel can still be opened across a one-way cut, so that frames in the other direction arrive.
-        for (var mended = Volatile.Read(ref _mended); !Reaches(from, to) && !Reaches(to, from); mended = Volatile.Read(ref _mended))
+        for (var healed = Volatile.Read(ref _healed); !Reaches(from, to) && !Reaches(to, from); healed = Volatile.Read(ref _healed))
         {
-            await mended.Task.WaitAsync(cancellationToken);
+            await healed.Task.WaitAsync(cancellationToken);
         }
 
-        var dialled = new End(this, from, to);
-        if (to == _refusing || !_ports.TryGetValue(to, out var port) || !port.TryAccept(dialled.Other))
+        var outbound = new End(this, from, to);
+        if (to == _refusing || !_ports.TryGetValue(to, out var port) || !port.TryAccept(outbound.Other))
         {
             throw new IOException($"Nobody listens for {to}.");
         }
 
-        _opened[dialled] = (from, to);
-        return dialled;
+        _opened[outbound] = (from, to);
+        return outbound;
     }
 
     public sealed class Port(MemberNetwork network, string member) : IRaftPort, IDisposable
@@ -94,7 +94,7 @@ internal sealed class MemberNetwork
         public bool IsReachable { get; set; } = true;
 
         public Task<IFrameChannel> ConnectRaftAsync(string target, CancellationToken cancellationToken, Action? connected = null) =>
-            network.DialAsync(member, target, cancellationToken);
+            network.ConnectAsync(member, target, cancellationToken);
 
         public void Dispose()
         {

@@ -7,5 +7,5 @@ internal sealed class RecordedConnection
     public RecordedBytes Requests { get; } = new();
 
     /// <summary>Sent by the server.</summary>
-    public RecordedBytes Answers { get; } = new();
+    public RecordedBytes Responses { get; } = new();
 }

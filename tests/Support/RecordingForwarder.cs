@@ -41,18 +41,18 @@ internal sealed class RecordingForwarder : IAsyncDisposable
         }
     }
 
-    private async Task ForwardAsync(TcpClient dialler)
+    private async Task ForwardAsync(TcpClient client)
     {
-        using (dialler)
+        using (client)
         using (var target = new TcpClient { NoDelay = true })
         {
-            dialler.NoDelay = true;
+            client.NoDelay = true;
             try
             {
                 await target.ConnectAsync(IPAddress.Loopback, _target, _ending.Token);
                 var seen = new RecordedConnection();
                 _connections.Enqueue(seen);
-                await Task.WhenAny(PumpAsync(dialler, target, seen.Requests), PumpAsync(target, dialler, seen.Answers));
+                await Task.WhenAny(PumpAsync(client, target, seen.Requests), PumpAsync(target, client, seen.Responses));
             }
             catch (Exception error) when (error is SocketException or OperationCanceledException)
             {

@@ -29,7 +29,7 @@ internal sealed class TestAuthority
     public X509Certificate2 Root => X509CertificateLoader.LoadCertificate(_root.RawData);
 
     /// <summary>Creates an intermediate CA.</summary>
-    public TestAuthority Certify(string name) => new(name, this);
+    public TestAuthority CreateIntermediate(string name) => new(name, this);
 
     /// <summary>A certificate for these host names or URIs, with its key.</summary>
     public X509Certificate2 Issue(params string[] names) => Issue(TimeSpan.FromDays(50), names);

@@ -45,12 +45,12 @@ public sealed class OperatorDecisionsTests
     [InlineData("drain-refused", "cookie", null, true)]
     [InlineData("hand-over-began", "cookie", "balance: a is back", false)]
     [InlineData("promoted", "cookie", "balance: a is back", false)]
-    public void Bulk_records_with_an_actor_do_not_evict_a_decision(string verb, string method, string? reason, bool isRefused)
+    public void Bulk_records_with_an_actor_do_not_evict_a_decision(string verb, string method, string? reason, bool isRejected)
     {
         var trail = AuditTrail.Empty.Append(Record(1));
         while (trail.Count < 2_500)
         {
-            trail = trail.Append(Record(trail.Count + 1) with { Verb = verb, Method = method, Reason = reason, Refused = isRefused });
+            trail = trail.Append(Record(trail.Count + 1) with { Verb = verb, Method = method, Reason = reason, Refused = isRejected });
         }
 
         Assert.Equal(1, trail.Decisions.Records[0].Number);

@@ -32,7 +32,7 @@ public sealed class AutomaticHandoverTests
     {
         var coordinator = CoordinatorHarness.Settled(Upgraded(Planned));
 
-        Assert.Equal("a is drained", coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "drain"))).Message);
+        Assert.Equal("a is drained", coordinator.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "drain"))).Message);
         var release = Assert.Single(coordinator.SentTo<SessionMessage.Release>("a"));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, release.Cause, release.Reason, 0));
         coordinator.CommitAll();
@@ -61,7 +61,7 @@ public sealed class AutomaticHandoverTests
 
         log.Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
 
-        Assert.Contains("zone", log.RefusalOf(new Command.Promote("e", 1, Id("b"))), StringComparison.Ordinal);
+        Assert.Contains("zone", log.ApplyIgnored(new Command.Promote("e", 1, Id("b"))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class AutomaticHandoverTests
             coordinator.Receive("a", new SessionMessage.CommandRequest(
                 new OperatorCommand.SetPolicy("e", Planned, Operator("ann", key)) { ExpectedRevision = revision }));
             coordinator.CommitAll();
-            return coordinator.Log.Answer(key);
+            return coordinator.Log.ResultOf(key);
         }
     }
 

@@ -49,15 +49,15 @@ public sealed class BacklogTests
     {
         var coordinator = new CoordinatorHarness(new StateBuilder());
         coordinator.Become();
-        coordinator.Greet("a");
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a"));
+        coordinator.SendHello("a");
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a"));
         coordinator.CommitAll();
         if (hasRenewed)
         {
             coordinator.Renew("a");
         }
 
-        coordinator.At(2_000).Greet("a", channel: 7);
+        coordinator.At(2_000).SendHello("a", channel: 7);
         coordinator.CommitAll();
         coordinator.At(4_039).Coordinator.Tick(coordinator.Now);
 

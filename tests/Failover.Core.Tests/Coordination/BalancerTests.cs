@@ -161,8 +161,8 @@ public sealed class BalancerTests
         CountMoves(() => Array.ForEach(["a", "b"], member => Start(member, Balanced, 4)));
         var ofB = _cluster.Promotions.Where(promotion => promotion.Member == "b").Select(promotion => promotion.Election).ToArray();
         var ofA = _cluster.Promotions.Where(promotion => promotion.Member == "a").Select(promotion => promotion.Election).ToArray();
-        _cluster.Ask(new OperatorCommand.PauseElection(ofA[0], null, Operator("ann", "pause")));
-        Array.ForEach(ofB, election => _cluster.Ask(new OperatorCommand.HandOverLeadership(election, "a", Operator("ann", election))));
+        _cluster.Execute(new OperatorCommand.PauseElection(ofA[0], null, Operator("ann", "pause")));
+        Array.ForEach(ofB, election => _cluster.Execute(new OperatorCommand.HandOverLeadership(election, "a", Operator("ann", election))));
 
         Assert.Equal(1, CountMoves(() => { }));
         Assert.Equal([(ofA[1], "b")], _cluster.Promotions);
@@ -173,8 +173,8 @@ public sealed class BalancerTests
     {
         CountMoves(() => Start("a", "b"));
 
-        Assert.Equal(32, CountMoves(() => _cluster.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "drain")))));
-        Assert.Equal(32, CountMoves(() => _cluster.Ask(new OperatorCommand.UndrainMember("a", Operator("ann", "undrain")))));
+        Assert.Equal(32, CountMoves(() => _cluster.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "drain")))));
+        Assert.Equal(32, CountMoves(() => _cluster.Execute(new OperatorCommand.UndrainMember("a", Operator("ann", "undrain")))));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class ConfirmationTests
         Assert.Equal(new SessionMessage.Confirmed(first), Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("a")));
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("b"));
 
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
         Assert.Equal(new SessionMessage.Confirmed(second), Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("b")));
     }
 
@@ -27,7 +27,7 @@ public sealed class ConfirmationTests
         coordinator.Become();
         coordinator.Receive("a", new SessionMessage.Hello(StateBuilder.Session("a") with { Lease = new LeaseRules(500, 0.02) }));
         coordinator.CommitAll();
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
 
         coordinator.SendRenewal("a");
 
@@ -57,11 +57,11 @@ public sealed class ConfirmationTests
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.SendRenewal("a");
-        coordinator.PassBarriers(succeeded: false);
+        coordinator.CompleteReadIndexRounds(succeeded: false);
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("a"));
 
         var number = coordinator.SendRenewal("a");
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
         Assert.Equal(number, Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("a")).Number);
     }
 
@@ -73,7 +73,7 @@ public sealed class ConfirmationTests
         var earlier = coordinator.Take<CoordinatorOutput.RaftRoundTrip>()!;
         coordinator.Coordinator.StopCoordinating("deposed");
         coordinator.Coordinator.StartCoordinating(6, coordinator.Log.State, coordinator.Now);
-        coordinator.Greet("a");
+        coordinator.SendHello("a");
         coordinator.Clear();
         coordinator.SendRenewal("a");
         coordinator.Coordinator.RoundTripEnded(earlier.Id, true, coordinator.Now);
@@ -89,7 +89,7 @@ public sealed class ConfirmationTests
         coordinator.At(2_040).Coordinator.Tick(coordinator.Now);
         Assert.Contains(coordinator.Proposed(), command => command is Command.CloseSession { Id.Member: "a" });
 
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
         coordinator.Renew("a");
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("a"));
     }
@@ -147,7 +147,7 @@ public sealed class ConfirmationTests
     {
         var coordinator = new CoordinatorHarness(new StateBuilder());
         coordinator.Become();
-        coordinator.Greet("a");
+        coordinator.SendHello("a");
         coordinator.SendRenewal("a");
 
         Assert.Null(coordinator.Take<CoordinatorOutput.RaftRoundTrip>());

@@ -74,7 +74,7 @@ public sealed class DecisionTests
             coordinator.Renew("b");
             coordinator.Renew("c");
             coordinator.Receive("a", new SessionMessage.Renew(1_000 + at, 0, null, false, false));
-            coordinator.PassBarriers();
+            coordinator.CompleteReadIndexRounds();
         }
 
         coordinator.Receive("c", new SessionMessage.Released("e", 1, VacancyCause.Resigned, null, 5_000));
@@ -197,12 +197,12 @@ public sealed class DecisionTests
     [Fact]
     public void At_most_once_a_repeated_command_returns_the_first_result_without_an_entry()
     {
-        var ask = new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
+        var request = new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Receive("a", ask);
+        coordinator.Receive("a", request);
         coordinator.CommitAll();
         coordinator.Clear();
-        coordinator.Receive("b", ask);
+        coordinator.Receive("b", request);
 
         Assert.Empty(coordinator.Proposed());
         Assert.Equal("b is drained", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message);
@@ -268,8 +268,8 @@ public sealed class DecisionTests
     {
         const int elections = EntryPlan.MaxCommands + 20;
         var (coordinator, _) = LeadingMany(elections);
-        coordinator.Lose("a");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: true);
         Assert.Equal(EntryPlan.MaxCommands, coordinator.Commit().Count);
         coordinator.Commit();
 
@@ -344,7 +344,7 @@ public sealed class DecisionTests
     public void A_reconnected_process_receives_responses_only_on_its_newest_channel()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Greet("a", channel: 9);
+        coordinator.SendHello("a", channel: 9);
 
         Assert.Equal(1, Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.CloseChannel>()).Channel);
         Assert.Equal(9, Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>()).Channel);

@@ -12,17 +12,17 @@ public sealed class DeposalTests
     public void A_dry_run_names_the_other_elections_of_the_leader()
     {
         var coordinator = CoordinatorHarness.Settled(Log());
-        Assert.DoesNotContain("also loses", coordinator.Ask(Force with { DryRun = true }).Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("also loses", coordinator.Execute(Force with { DryRun = true }).Message, StringComparison.Ordinal);
 
         PromoteInBilling(coordinator);
 
         Assert.EndsWith(
             "; unless it releases in time, a is deposed and also loses 1 other election: billing",
-            coordinator.Ask(Force with { DryRun = true }).Message,
+            coordinator.Execute(Force with { DryRun = true }).Message,
             StringComparison.Ordinal);
         Assert.EndsWith(
             "; a is deposed and also loses 1 other election: billing",
-            coordinator.Ask(new OperatorCommand.DeposeLeader("e", 1, Force.By) { DryRun = true }).Message,
+            coordinator.Execute(new OperatorCommand.DeposeLeader("e", 1, Force.By) { DryRun = true }).Message,
             StringComparison.Ordinal);
     }
 
@@ -33,7 +33,7 @@ public sealed class DeposalTests
         var command = Force with { AuthorizedAtAuditCount = coordinator.Log.State.Audit.Count };
         PromoteInBilling(coordinator);
 
-        var result = coordinator.Ask(command);
+        var result = coordinator.Execute(command);
 
         Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
         Assert.DoesNotContain("billing", result.Message, StringComparison.Ordinal);
@@ -56,7 +56,7 @@ public sealed class DeposalTests
         coordinator.Until(5_000);
 
         Assert.Equal(isPromoted, coordinator.Log.State.IsOpen(Id("a")));
-        Assert.Equal(isPromoted ? OperatorOutcome.Conflict : OperatorOutcome.Done, coordinator.Log.Answer("f").Outcome);
+        Assert.Equal(isPromoted ? OperatorOutcome.Conflict : OperatorOutcome.Done, coordinator.Log.ResultOf("f").Outcome);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class DeposalTests
         var command = Force with { AuthorizedAtAuditCount = log.State.Audit.Count };
         log.Apply([.. Enumerable.Repeat(new Command.SetFitness(Id("c"), null), AuditTrail.Length + 1)]);
 
-        Assert.Equal(OperatorOutcome.Conflict, CoordinatorHarness.Settled(log).Ask(command).Outcome);
+        Assert.Equal(OperatorOutcome.Conflict, CoordinatorHarness.Settled(log).Execute(command).Outcome);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class DeposalTests
 
     private static void PromoteInBilling(CoordinatorHarness coordinator)
     {
-        coordinator.Ask(new OperatorCommand.ResumeElection("billing", Operator("bob", "resume")));
+        coordinator.Execute(new OperatorCommand.ResumeElection("billing", Operator("bob", "resume")));
         coordinator.Until(500);
         Assert.Equal(Id("a"), coordinator.Log.State.Elections["billing"].Leader);
     }

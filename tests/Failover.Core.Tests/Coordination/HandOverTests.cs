@@ -9,7 +9,7 @@ public sealed class HandOverTests
     public void Only_an_operator_can_hand_over_under_operator_approval()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        var refused = coordinator.Ask(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application)));
+        var refused = coordinator.Execute(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application)));
         Assert.Contains("only an operator hands it over", refused.Message, StringComparison.Ordinal);
 
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
@@ -26,7 +26,7 @@ public sealed class HandOverTests
     public void An_application_cannot_hand_over_to_a_target_that_needs_approval(string? target)
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" }));
-        var refused = coordinator.Ask(new OperatorCommand.HandOverLeadership("e", target, new OperatorNote("app", null, "k", OperatorNote.Application)));
+        var refused = coordinator.Execute(new OperatorCommand.HandOverLeadership("e", target, new OperatorNote("app", null, "k", OperatorNote.Application)));
 
         Assert.Equal(OperatorOutcome.Conflict, refused.Outcome);
         Assert.Contains("the policy of e would ask operators", refused.Message, StringComparison.Ordinal);
@@ -52,10 +52,10 @@ public sealed class HandOverTests
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
-        coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
-        coordinator.See("a", Reachability.Answers);
+        coordinator.ReportProbes("a", Reachability.Answers);
 
         Assert.Null(coordinator.Log.Election.HandOver);
         Assert.NotNull(coordinator.Log.Election.Request);
@@ -70,7 +70,7 @@ public sealed class HandOverTests
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
-        coordinator.Ask(new OperatorCommand.PauseElection("e", null, Operator("root", "halt")));
+        coordinator.Execute(new OperatorCommand.PauseElection("e", null, Operator("root", "halt")));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
 
@@ -79,7 +79,7 @@ public sealed class HandOverTests
         var answer = coordinator.Log.State.Results["h"];
         Assert.Equal(OperatorOutcome.Conflict, answer.Outcome);
         Assert.Contains("paused by root", answer.Message, StringComparison.Ordinal);
-        coordinator.Ask(new OperatorCommand.ResumeElection("e", Operator("root", "go on")));
+        coordinator.Execute(new OperatorCommand.ResumeElection("e", Operator("root", "go on")));
         coordinator.CommitAll();
         Assert.False(coordinator.Log.Election.IsVacant);
     }
@@ -91,11 +91,11 @@ public sealed class HandOverTests
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
         coordinator.Clear();
-        coordinator.Lose("b");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("b");
+        coordinator.CompleteProbe(refused: true);
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
-        coordinator.See("a", Reachability.Answers);
+        coordinator.ReportProbes("a", Reachability.Answers);
 
         Assert.Null(coordinator.Log.Election.HandOver);
         Assert.Equal(Id("a"), coordinator.Log.Request.Candidate);

@@ -11,13 +11,13 @@ public sealed class JoinedSessionTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        Greet(coordinator, Joined);
-        var probe = coordinator.Answer(refused: false, Joined.Process);
+        SendHello(coordinator, Joined);
+        var probe = coordinator.CompleteProbe(refused: false, Joined.Process);
         coordinator.CommitAll();
 
         Assert.Equal(Joined.EndPoint, probe.EndPoint);
         Assert.Equal(Joined.EndPoint, coordinator.Log.State.SessionOf("x")!.EndPoint);
-        Assert.Single(Said<SessionMessage.Welcome>(coordinator));
+        Assert.Single(SentToX<SessionMessage.Welcome>(coordinator));
     }
 
     [Fact]
@@ -25,8 +25,8 @@ public sealed class JoinedSessionTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        Greet(coordinator, Joined);
-        coordinator.Answer(refused: true);
+        SendHello(coordinator, Joined);
+        coordinator.CompleteProbe(refused: true);
         coordinator.CommitAll();
 
         Assert.Null(coordinator.Log.State.SessionOf("x")!.EndPoint);
@@ -38,7 +38,7 @@ public sealed class JoinedSessionTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        Greet(coordinator, Joined with { EndPoint = null });
+        SendHello(coordinator, Joined with { EndPoint = null });
         coordinator.CommitAll();
 
         Assert.Null(coordinator.Take<CoordinatorOutput.Probe>());
@@ -51,10 +51,10 @@ public sealed class JoinedSessionTests
         var coordinator = WithJoined();
         coordinator.Clear();
 
-        Greet(coordinator, Joined with { Id = new SessionId("x", 7), Process = Guid.NewGuid() }, channel: 10);
+        SendHello(coordinator, Joined with { Id = new SessionId("x", 7), Process = Guid.NewGuid() }, channel: 10);
 
-        var refusal = Assert.IsType<SessionMessage.Rejected>(coordinator.Take<CoordinatorOutput.Send>()!.Message);
-        Assert.Contains("another process named 'x' has a session", refusal.Reason, StringComparison.Ordinal);
+        var rejection = Assert.IsType<SessionMessage.Rejected>(coordinator.Take<CoordinatorOutput.Send>()!.Message);
+        Assert.Contains("another process named 'x' has a session", rejection.Reason, StringComparison.Ordinal);
         Assert.Equal(Joined.Process, coordinator.Log.State.SessionOf("x")!.Process);
     }
 
@@ -63,10 +63,10 @@ public sealed class JoinedSessionTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        Greet(coordinator, StateBuilder.Session("b", 7) with { IsJoined = true });
+        SendHello(coordinator, StateBuilder.Session("b", 7) with { IsJoined = true });
 
         Assert.Contains(
-            "is the name of a voter", Assert.Single(Said<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
+            "is the name of a voter", Assert.Single(SentToX<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class JoinedSessionTests
 
         coordinator.Receive("x", new SessionMessage.Hello(Joined) { Origin = "another" }, Channel);
 
-        Assert.Contains("reinitialized", Assert.Single(Said<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
+        Assert.Contains("reinitialized", Assert.Single(SentToX<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,8 +85,8 @@ public sealed class JoinedSessionTests
         var coordinator = WithJoined();
 
         coordinator.Coordinator.Disconnected(Channel, coordinator.Now);
-        coordinator.EndIdle("x");
-        Assert.Equal(Joined.EndPoint, coordinator.Answer(refused: true).EndPoint);
+        coordinator.CloseIdleConnection("x");
+        Assert.Equal(Joined.EndPoint, coordinator.CompleteProbe(refused: true).EndPoint);
 
         Assert.Equal(VacancyCause.CrashConfirmed, Assert.IsType<Command.CloseSession>(coordinator.Commit()[0]).Cause);
     }
@@ -95,8 +95,8 @@ public sealed class JoinedSessionTests
     public void A_non_voting_member_never_counts_toward_a_majority()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.LedByA(StateBuilder.Approved()));
-        Greet(coordinator, Joined);
-        coordinator.Answer(refused: false, Joined.Process);
+        SendHello(coordinator, Joined);
+        coordinator.CompleteProbe(refused: false, Joined.Process);
         coordinator.CommitAll();
         Assert.True(coordinator.Log.State.IsOpen(Joined.Id));
 
@@ -104,22 +104,22 @@ public sealed class JoinedSessionTests
 
         var evidence = coordinator.Log.Request.Evidence;
         Assert.Equal((2, 2, 3), (evidence.Connected, evidence.Quorum, evidence.Members));
-        Assert.Empty(Said<SessionMessage.Probe>(coordinator));
+        Assert.Empty(SentToX<SessionMessage.Probe>(coordinator));
     }
 
     private static CoordinatorHarness WithJoined()
     {
         var coordinator = CoordinatorHarness.Settled();
-        Greet(coordinator, Joined);
-        coordinator.Answer(refused: false, Joined.Process);
+        SendHello(coordinator, Joined);
+        coordinator.CompleteProbe(refused: false, Joined.Process);
         coordinator.CommitAll();
         return coordinator;
     }
 
-    private static void Greet(CoordinatorHarness coordinator, SessionState session, int channel = Channel) =>
+    private static void SendHello(CoordinatorHarness coordinator, SessionState session, int channel = Channel) =>
         coordinator.Receive(session.Id.Member, new SessionMessage.Hello(session), channel);
 
-    private static IEnumerable<T> Said<T>(CoordinatorHarness coordinator)
+    private static IEnumerable<T> SentToX<T>(CoordinatorHarness coordinator)
         where T : SessionMessage =>
         coordinator.Outputs().OfType<CoordinatorOutput.Send>().Where(send => send.Channel == Channel).Select(send => send.Message).OfType<T>();
 }

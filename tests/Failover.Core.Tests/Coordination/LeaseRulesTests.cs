@@ -59,8 +59,8 @@ public sealed class LeaseRulesTests
     public void Rule6_a_hello_for_an_unverified_session_triggers_a_probe(string? endPoint)
     {
         var coordinator = Led(StateBuilder.Session("a") with { EndPoint = endPoint });
-        coordinator.Greet("a");
-        Assert.Null(coordinator.Answer(refused: false, StateBuilder.ProcessOf("a")).EndPoint);
+        coordinator.SendHello("a");
+        Assert.Null(coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a")).EndPoint);
         coordinator.CommitAll();
 
         Assert.Equal(StateBuilder.EndPointOf("a"), coordinator.Log.State.SessionOf("a")!.EndPoint);
@@ -70,9 +70,9 @@ public sealed class LeaseRulesTests
     public void Rule6_a_crash_is_confirmed_at_the_verified_endpoint()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Lose("a");
+        coordinator.LoseConnections("a");
 
-        Assert.Equal(StateBuilder.EndPointOf("a"), coordinator.Answer(refused: true).EndPoint);
+        Assert.Equal(StateBuilder.EndPointOf("a"), coordinator.CompleteProbe(refused: true).EndPoint);
     }
 
     [Fact]
@@ -93,8 +93,8 @@ public sealed class LeaseRulesTests
         string leader, string? olderEndPoint, bool atOnce)
     {
         var coordinator = Led(leader, confirmsCrashes: true, StateBuilder.Session("a") with { EndPoint = olderEndPoint });
-        coordinator.Greet("a", incarnation: 2, channel: 9);
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a", 2));
+        coordinator.SendHello("a", incarnation: 2, channel: 9);
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a", 2));
         coordinator.CommitAll();
         Assert.Equal(StateBuilder.Id("a", atOnce ? 2 : 1), coordinator.Log.State.SessionOf("a")!.Id);
         if (atOnce)
@@ -104,7 +104,7 @@ public sealed class LeaseRulesTests
 
         // The previous process, if still alive, gets no more confirmations, so the new one does not wait forever.
         coordinator.At(1_000).SendRenewal("a");
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("a"));
         coordinator.At(2_040).Coordinator.Tick(coordinator.Now);
         coordinator.CommitAll();
@@ -115,8 +115,8 @@ public sealed class LeaseRulesTests
     public void Rule4_a_process_that_starts_a_new_session_closes_its_own_previous_one_at_any_address()
     {
         var coordinator = Led("a", confirmsCrashes: false, StateBuilder.Session("a") with { EndPoint = null });
-        coordinator.Greet("a", incarnation: 2, process: StateBuilder.ProcessOf("a"));
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a"));
+        coordinator.SendHello("a", incarnation: 2, process: StateBuilder.ProcessOf("a"));
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a"));
         coordinator.CommitAll();
 
         Assert.Equal(StateBuilder.Id("a", 2), coordinator.Log.State.SessionOf("a")!.Id);
@@ -135,8 +135,8 @@ public sealed class LeaseRulesTests
         var coordinator = new CoordinatorHarness(leads ? log.Lead("c") : log, isOnlyVoter: true);
         coordinator.Become();
 
-        coordinator.Greet("c", incarnation: 2);
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("c", 2));
+        coordinator.SendHello("c", incarnation: 2);
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("c", 2));
         coordinator.CommitAll();
         Assert.Equal(StateBuilder.Id("c", atOnce ? 2 : 1), coordinator.Log.State.SessionOf("c")!.Id);
 

@@ -61,8 +61,8 @@ public sealed class ManyElectionsTests
         Announce(coordinator, member => Registrations(member == "b" ? PromotionPolicy.Automatic : Approved()));
         coordinator.CommitAll();
         coordinator.Crash("b");
-        coordinator.Greet("b", incarnation: 2);
-        coordinator.Answer(refused: false, ProcessOf("b", 2));
+        coordinator.SendHello("b", incarnation: 2);
+        coordinator.CompleteProbe(refused: false, ProcessOf("b", 2));
         coordinator.CommitAll();
 
         coordinator.Receive("b", new SessionMessage.Registrations([.. Registrations(PromotionPolicy.Automatic)]) { IsLast = true });

@@ -27,9 +27,10 @@ public sealed class ManyRequestsTests
         foreach (var (index, request) in shown.Index())
         {
             var by = Operator("ann", request.Election);
-            var result = coordinator.Ask(new OperatorCommand.Approve(request.Election, request.Number, request.Revision, null, false, by));
+            var result = coordinator.Execute(
+                new OperatorCommand.Approve(request.Election, request.Number, request.Revision, null, false, by));
             Assert.Equal(OperatorOutcome.Done, result.Outcome);
-            coordinator.Until((index + 1) * 750).See("a", Reachability.Refuses);
+            coordinator.Until((index + 1) * 750).ReportProbes("a", Reachability.Refuses);
         }
 
         Assert.All(shown, request => Assert.Equal(request.Candidate, coordinator.Log.State.Elections[request.Election].Leader));
@@ -48,10 +49,10 @@ public sealed class ManyRequestsTests
 
         Array.ForEach(Elections, name => log.Lead("a", election: name));
         var coordinator = CoordinatorHarness.Settled(log);
-        coordinator.Lose("a");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: true);
         coordinator.CommitAll();
-        coordinator.See("a", Reachability.Refuses);
+        coordinator.ReportProbes("a", Reachability.Refuses);
         return coordinator;
     }
 }

@@ -54,9 +54,11 @@ public sealed class MemberLimitTests
 
         Assert.Equal(MemberLimits.Elections, coordinator.Log.State.Elections.Count);
         Assert.Equal([("a", 3), ("b", 5)], coordinator.Log.State.Elections["n7"].Candidates.Values.Select(candidate => (candidate.Member, candidate.Priority)));
-        var refusal = Assert.Single(coordinator.Log.State.Audit.Records, record => record.Refused);
-        Assert.Equal(("enrol-refused", "b"), (refusal.Verb, refusal.Actor));
-        Assert.Contains("not a candidate of 'more', and perhaps of others: this cluster has 50000 elections", refusal.Reason, StringComparison.Ordinal);
+        var rejection = Assert.Single(coordinator.Log.State.Audit.Records, record => record.Refused);
+        Assert.Equal(("enrol-refused", "b"), (rejection.Verb, rejection.Actor));
+        Assert.Contains(
+            "not a candidate of 'more', and perhaps of others: this cluster has 50000 elections", rejection.Reason,
+            StringComparison.Ordinal);
         Assert.Empty(coordinator.Proposed());
     }
 
@@ -127,7 +129,7 @@ public sealed class MemberLimitTests
         }
 
         coordinator.At(500).Coordinator.Tick(coordinator.Now);
-        coordinator.PassBarriers();
+        coordinator.CompleteReadIndexRounds();
         var confirmed = coordinator.SentTo<SessionMessage.Confirmed>("b").Select(confirmation => confirmation.Number).ToArray();
         Assert.InRange(confirmed.Length, 1, MemberLimits.Renewals);
         Assert.Equal(last, confirmed[^1]);
@@ -164,9 +166,9 @@ public sealed class MemberLimitTests
         }
 
         Assert.InRange(sent, 10_000, 40_000);
-        var refusal = coordinator.SentTo<SessionMessage.CommandResponse>("b").First().Result;
-        Assert.Equal((OperatorOutcome.Unavailable, true), (refusal.Outcome, refusal.IsDryRun));
-        Assert.Contains("too many commands from b are pending", refusal.Message, StringComparison.Ordinal);
+        var rejection = coordinator.SentTo<SessionMessage.CommandResponse>("b").First().Result;
+        Assert.Equal((OperatorOutcome.Unavailable, true), (rejection.Outcome, rejection.IsDryRun));
+        Assert.Contains("too many commands from b are pending", rejection.Message, StringComparison.Ordinal);
 
         // The limit applies neither to a pending command that is resent after a reconnection nor to another member.
         coordinator.Clear();
@@ -198,10 +200,12 @@ public sealed class MemberLimitTests
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var text = new string('x', 100_000);
-        Assert.Equal(OperatorOutcome.Invalid, coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "1", text))).Outcome);
+        Assert.Equal(
+            OperatorOutcome.Invalid, coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("ann", "1", text))).Outcome);
         Assert.Null(coordinator.Log.State.Members["b"].Drained);
 
-        coordinator.Ask(new OperatorCommand.NoteRefusal("drain", null, text, $"'{text}' is not known here", Operator("ann", "2", null)));
+        coordinator.Execute(
+            new OperatorCommand.NoteRefusal("drain", null, text, $"'{text}' is not known here", Operator("ann", "2", null)));
         Assert.InRange(coordinator.Log.State.Audit.Records[^1].Reason!.Length, 1_000, 1_024);
     }
 
@@ -243,8 +247,8 @@ public sealed class MemberLimitTests
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         for (var number = 2; number < 1_000; number++)
         {
-            coordinator.Greet("b", incarnation: number);
-            coordinator.Greet("b");
+            coordinator.SendHello("b", incarnation: number);
+            coordinator.SendHello("b");
         }
 
         // One probe for the requested session, and one for the session that it appears to have left.

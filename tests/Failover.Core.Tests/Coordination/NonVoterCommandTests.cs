@@ -44,7 +44,7 @@ public sealed class NonVoterCommandTests
     {
         var coordinator = Start(NonVoterCommands.ExceptMembershipChanges);
 
-        var result = coordinator.Ask(new OperatorCommand.RemoveMember("b", Operator("ann", "k")), through: "x");
+        var result = coordinator.Execute(new OperatorCommand.RemoveMember("b", Operator("ann", "k")), through: "x");
 
         Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
         Assert.Equal($"{Rejection} ExceptMembershipChanges; send the command to a voter: a, b, c", result.Message);

@@ -18,17 +18,17 @@ public sealed class OperatorTests
         coordinator.CommitAll();
         Assert.Contains("a no longer leads e", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message, StringComparison.Ordinal);
         Assert.Equal(10_000, coordinator.Log.Election.Quarantined["a"].DurationMs);
-        coordinator.See("a", Reachability.Answers);
+        coordinator.ReportProbes("a", Reachability.Answers);
         Assert.Equal(Id("b"), coordinator.Log.Request.Candidate);
     }
 
     [Fact]
     public void A_resignation_is_rejected_during_a_vacancy_or_a_handover()
     {
-        Assert.Equal(OperatorOutcome.Conflict, Crashed(Approved()).Ask(new OperatorCommand.ResignLeader("e", Operator("ann", "k"))).Outcome);
+        Assert.Equal(OperatorOutcome.Conflict, Crashed(Approved()).Execute(new OperatorCommand.ResignLeader("e", Operator("ann", "k"))).Outcome);
 
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))));
-        Assert.Contains("asked for by ann", coordinator.Ask(new OperatorCommand.ResignLeader("e", Operator("bob", "k"))).Message, StringComparison.Ordinal);
+        Assert.Contains("asked for by ann", coordinator.Execute(new OperatorCommand.ResignLeader("e", Operator("bob", "k"))).Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class OperatorTests
             new OperatorCommand.ResignLeader("e", Operator("ann", "r")) { ExpectedTerm = 2 },
         ];
 
-        Assert.All(commands, command => Assert.Equal((OperatorOutcome.Stale, "expectedTerm"), (coordinator.Ask(command).Outcome, coordinator.Log.State.Results[command.By.Key].Field)));
+        Assert.All(commands, command => Assert.Equal((OperatorOutcome.Stale, "expectedTerm"), (coordinator.Execute(command).Outcome, coordinator.Log.State.Results[command.By.Key].Field)));
         Assert.Null(coordinator.Log.Election.HandOver);
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "now")) { ExpectedTerm = 1 }));
         coordinator.CommitAll();
@@ -91,13 +91,13 @@ public sealed class OperatorTests
             new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f")),
         ];
 
-        Assert.All(commands, command => Assert.Contains("asks for 2 operators: let the leader resign", coordinator.Ask(command).Message, StringComparison.Ordinal));
+        Assert.All(commands, command => Assert.Contains("asks for 2 operators: let the leader resign", coordinator.Execute(command).Message, StringComparison.Ordinal));
     }
 
     [Theory]
     [InlineData("drained", "b should not lead e: it is drained by ann; force, with a reason, overrides that")]
     [InlineData("unfit", "b should not lead e: it reports itself unfit: disk; force, with a reason, overrides that")]
-    public void Force_overrides_with_a_reason(string what, string refusal)
+    public void Force_overrides_with_a_reason(string what, string rejection)
     {
         var log = Vacant(Approved()).Apply(what == "drained" ? new Command.Drain("b", By("d")) : new Command.SetFitness(Id("b"), "disk"));
         var coordinator = CoordinatorHarness.Settled(log);
@@ -107,10 +107,13 @@ public sealed class OperatorTests
             coordinator.CommitAll();
         }
 
-        var plain = coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "1")));
-        Assert.Equal((OperatorOutcome.NotEligible, refusal), (plain.Outcome, plain.Message));
-        Assert.Contains("force needs a reason", coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "2", null))).Message, StringComparison.Ordinal);
-        Assert.True(coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "3"))).Done);
+        var plain = coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "1")));
+        Assert.Equal((OperatorOutcome.NotEligible, rejection), (plain.Outcome, plain.Message));
+        Assert.Contains(
+            "force needs a reason",
+            coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "2", null))).Message,
+            StringComparison.Ordinal);
+        Assert.True(coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "3"))).Done);
 
         Assert.Equal((Id("b"), true), (coordinator.Log.Election.Leader, coordinator.Log.Election.IsForced));
         coordinator.Clear();
@@ -120,9 +123,9 @@ public sealed class OperatorTests
         // An exclusion that force has overridden does not apply again, but a later operator decision does.
         Assert.StartsWith(
             "would be done: b is drained and releases e",
-            coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "4")) { DryRun = true }).Message,
+            coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("ann", "4")) { DryRun = true }).Message,
             StringComparison.Ordinal);
-        Assert.True(coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "5"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("ann", "5"))).Done);
         Assert.Equal(VacancyCause.HandedOver, Assert.Single(coordinator.SentTo<SessionMessage.Release>("b")).Cause);
     }
 
@@ -176,9 +179,9 @@ public sealed class OperatorTests
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
 
-        Assert.Equal(OperatorOutcome.Conflict, coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "1"))).Outcome);
-        Assert.Equal("a leads e already in term 1", coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "a", true, Operator("ann", "2"))).Message);
-        Assert.Equal((OperatorOutcome.Stale, "expectedTerm"), Of(coordinator.Ask(new OperatorCommand.PromoteMember("e", 0, "b", true, Operator("ann", "3")))));
+        Assert.Equal(OperatorOutcome.Conflict, coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "1"))).Outcome);
+        Assert.Equal("a leads e already in term 1", coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "a", true, Operator("ann", "2"))).Message);
+        Assert.Equal((OperatorOutcome.Stale, "expectedTerm"), Of(coordinator.Execute(new OperatorCommand.PromoteMember("e", 0, "b", true, Operator("ann", "3")))));
         Assert.Equal(Id("a"), coordinator.Log.Election.Leader);
     }
 
@@ -193,7 +196,7 @@ public sealed class OperatorTests
             ? CoordinatorHarness.Settled(LedByA(Approved()))
             : Crashed(Approved());
         var before = coordinator.Log.State;
-        var result = coordinator.Ask(command);
+        var result = coordinator.Execute(command);
 
         Assert.True(result is { IsDryRun: true, Done: true }, result.Message);
         Assert.StartsWith("would be done: ", result.Message, StringComparison.Ordinal);
@@ -205,7 +208,7 @@ public sealed class OperatorTests
     public void A_dry_run_reports_why_the_command_would_be_rejected()
     {
         var coordinator = Crashed(Approved());
-        var result = coordinator.Ask(new OperatorCommand.Approve("e", 1, 3, null, false, Operator("ann", "k")) { DryRun = true });
+        var result = coordinator.Execute(new OperatorCommand.Approve("e", 1, 3, null, false, Operator("ann", "k")) { DryRun = true });
 
         Assert.Equal((true, OperatorOutcome.Stale), (result.IsDryRun, result.Outcome));
         Assert.Contains("in revision 1 by now, not 3", result.Message, StringComparison.Ordinal);
@@ -219,14 +222,16 @@ public sealed class OperatorTests
 
         Assert.Equal(
             "would be done: a releases e, then b leads in term 2",
-            coordinator.Ask(new OperatorCommand.HandOverLeadership("e", null, Operator("ann", "k")) { DryRun = true }).Message);
+            coordinator.Execute(new OperatorCommand.HandOverLeadership("e", null, Operator("ann", "k")) { DryRun = true }).Message);
         Assert.Equal(
             "would be done: a is drained and releases e; e will have no leader until an operator approves, so hand over first",
-            coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "k")) { DryRun = true }).Message);
-        Assert.Equal("a is drained; nobody leads e until an operator approves", coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "k2"))).Message);
+            coordinator.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "k")) { DryRun = true }).Message);
+        Assert.Equal(
+            "a is drained; nobody leads e until an operator approves",
+            coordinator.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "k2"))).Message);
         Assert.Equal(
             "would be done: a releases e, then the policy operator-approved determines the successor",
-            coordinator.Ask(new OperatorCommand.ResignLeader("e", Operator("ann", "k")) { DryRun = true }).Message);
+            coordinator.Execute(new OperatorCommand.ResignLeader("e", Operator("ann", "k")) { DryRun = true }).Message);
     }
 
     [Fact]
@@ -234,10 +239,10 @@ public sealed class OperatorTests
     {
         var coordinator = Crashed(Approved(2));
         var by = Operator("ann", "k");
-        var first = coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, by));
-        Assert.Equal(first, coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, by), "c"));
+        var first = coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, null, false, by));
+        Assert.Equal(first, coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, null, false, by), "c"));
 
-        var other = coordinator.Ask(new OperatorCommand.Reject("e", 1, 1, by with { Digest = "another" }));
+        var other = coordinator.Execute(new OperatorCommand.Reject("e", 1, 1, by with { Digest = "another" }));
         Assert.Equal((OperatorOutcome.Invalid, "Idempotency-Key"), Of(other));
         Assert.Single(coordinator.Log.Request.Approvals);
     }
@@ -247,9 +252,10 @@ public sealed class OperatorTests
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
 
-        Assert.Equal(OperatorOutcome.NotFound, coordinator.Ask(new OperatorCommand.Approve("none", 1, 1, null, false, Operator("ann", "1"))).Outcome);
-        Assert.Equal((OperatorOutcome.NotFound, "request"), Of(coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "2")))));
-        Assert.Equal((OperatorOutcome.NotFound, "member"), Of(coordinator.Ask(new OperatorCommand.DrainMember("x", Operator("ann", "3")))));
+        Assert.Equal(OperatorOutcome.NotFound, coordinator.Execute(new OperatorCommand.Approve("none", 1, 1, null, false, Operator("ann", "1"))).Outcome);
+        Assert.Equal((OperatorOutcome.NotFound, "request"), Of(coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "2")))));
+        Assert.Equal(
+            (OperatorOutcome.NotFound, "member"), Of(coordinator.Execute(new OperatorCommand.DrainMember("x", Operator("ann", "3")))));
         Assert.Equal(
             ["approve-refused", "approve-refused", "drain-refused"],
             coordinator.Log.State.Audit.Records.Where(record => record.Refused).Select(record => record.Verb));
@@ -259,10 +265,10 @@ public sealed class OperatorTests
     public void A_denied_request_and_a_drill_are_recorded()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        var refused = coordinator.Ask(new OperatorCommand.NoteRefusal("approve", "none", "revision", "it is no number", Operator("ann", "1")));
+        var refused = coordinator.Execute(new OperatorCommand.NoteRefusal("approve", "none", "revision", "it is no number", Operator("ann", "1")));
         Assert.Equal((OperatorOutcome.Invalid, "revision"), Of(refused));
 
-        var drill = coordinator.Ask(new OperatorCommand.RecordDrill("e", "a", "b", [12.34, 5], Operator("ann", "2")));
+        var drill = coordinator.Execute(new OperatorCommand.RecordDrill("e", "a", "b", [12.34, 5], Operator("ann", "2")));
         Assert.Equal("e went from a to b and back, without a leader for 12.3 ms, 5.0 ms", drill.Message);
         Assert.Equal([12.34, 5], drill.GapsMs!);
         Assert.Equal(["approve-refused", "drill"], coordinator.Log.State.Audit.Records.TakeLast(2).Select(record => record.Verb));
@@ -272,7 +278,7 @@ public sealed class OperatorTests
     public void Explain_reports_the_cause_of_a_vacancy_and_why_each_candidate_is_not_promoted()
     {
         var coordinator = Crashed(Approved(2));
-        coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "k")));
+        coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "k")));
         var explanation = Explain(coordinator, "e")!;
 
         Assert.Equal("No leader after term 1 (crash confirmed: its process has exited): request 1 is waiting for 1 more approval: every change of leader needs approval.", explanation.Summary);

@@ -48,7 +48,7 @@ public sealed class OwnPolicyTests
         Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.RequireApproval("the policy 'own' failed: boom"));
         Assert.Equal("the policy 'own' failed: boom", coordinator.Log.Request.Why);
 
-        Assert.True(coordinator.Ask(Approve("ann")).Done);
+        Assert.True(coordinator.Execute(Approve("ann")).Done);
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
@@ -95,7 +95,7 @@ public sealed class OwnPolicyTests
     {
         var coordinator = Crashed(Own);
         var consult = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
-        coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(), Operator("root", "k")));
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(), Operator("root", "k")));
         Decide(coordinator, consult, PromotionVerdict.Promote("c"));
 
         Assert.True(coordinator.Log.Election.IsVacant);
@@ -107,14 +107,14 @@ public sealed class OwnPolicyTests
     {
         var coordinator = Crashed(Own);
         coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
-        var question = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
-        Assert.Equal(("own", "e", 1L), (question.Policy, question.Context.Election, question.Context.Term));
+        var evaluation = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
+        Assert.Equal(("own", "e", 1L), (evaluation.Policy, evaluation.Context.Election, evaluation.Context.Term));
 
-        coordinator.Receive("c", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.Promote, "b", null));
+        coordinator.Receive("c", new SessionMessage.PolicyVerdict(evaluation.Id, PromotionVerdictKind.Promote, "b", null));
         coordinator.CommitAll();
         Assert.True(coordinator.Log.Election.IsVacant);
 
-        coordinator.Receive("b", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.Promote, "c", null));
+        coordinator.Receive("b", new SessionMessage.PolicyVerdict(evaluation.Id, PromotionVerdictKind.Promote, "c", null));
         coordinator.CommitAll();
         Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
     }
@@ -127,8 +127,9 @@ public sealed class OwnPolicyTests
         coordinator.Clear();
         Return(coordinator, "b", hasPolicies: true);
 
-        var question = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
-        coordinator.Receive("b", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.RequireApproval, null, "the policy asks for it"));
+        var evaluation = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
+        coordinator.Receive(
+            "b", new SessionMessage.PolicyVerdict(evaluation.Id, PromotionVerdictKind.RequireApproval, null, "the policy asks for it"));
         coordinator.CommitAll();
         Assert.Equal("the policy asks for it", coordinator.Log.Request.Why);
     }
@@ -151,7 +152,7 @@ public sealed class OwnPolicyTests
     /// <summary>Reconnects the same session on a new channel.</summary>
     private static void Return(CoordinatorHarness coordinator, string member, bool hasPolicies)
     {
-        coordinator.Greet(member, hasPolicies: hasPolicies);
+        coordinator.SendHello(member, hasPolicies: hasPolicies);
         coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic)]) { IsLast = true });
         coordinator.Renew(member, urgent: true);
         coordinator.Renew(member);

@@ -42,7 +42,7 @@ public sealed class PartitionAdmissionTests
         Start("b", 8);
         _cluster.Stop("a");
 
-        _cluster.Ask(new OperatorCommand.RemoveElection("orders", Operator("ann", "remove")));
+        _cluster.Execute(new OperatorCommand.RemoveElection("orders", Operator("ann", "remove")));
         _cluster.Run(5);
 
         Assert.Equal(8, _cluster.CountLed("b", "orders"));

@@ -64,8 +64,8 @@ public sealed class PolicySettingsTests
     {
         // The candidate's process has ended, and its successor does not configure the election.
         _coordinator.Crash("b");
-        _coordinator.Greet("b", incarnation: 2);
-        _coordinator.Answer(refused: false, ProcessOf("b", 2));
+        _coordinator.SendHello("b", incarnation: 2);
+        _coordinator.CompleteProbe(refused: false, ProcessOf("b", 2));
         _coordinator.CommitAll();
         Announce(Approved(), "a", "c");
         Assert.Equal(PromotionPolicy.Automatic, Election.Policy);
@@ -78,12 +78,12 @@ public sealed class PolicySettingsTests
     [Fact]
     public void A_policy_set_by_an_operator_stays_until_it_is_reset()
     {
-        _coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "set")));
+        _coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "set")));
         Announce(Approved(), "a", "b", "c");
         Assert.Equal((Approved(2), true), (Election.Policy, Election.IsPolicySetByOperator));
 
         var back = new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "back")) { FollowsSettings = true };
-        Assert.Equal(OperatorOutcome.Done, _coordinator.Ask(back).Outcome);
+        Assert.Equal(OperatorOutcome.Done, _coordinator.Execute(back).Outcome);
         Assert.Equal((Approved(), false), (Election.Policy, Election.IsPolicySetByOperator));
     }
 

@@ -14,12 +14,12 @@ public sealed class RemovalTests
     {
         var coordinator = CoordinatorHarness.Settled(Abandoned());
 
-        var result = coordinator.Ask(Remove("k"));
+        var result = coordinator.Execute(Remove("k"));
 
         Assert.Equal((OperatorOutcome.Done, "old", LastTerm), (result.Outcome, result.Election, result.Term));
         Assert.Equal(["e"], coordinator.Log.State.Elections.Keys);
-        Assert.Equal(result, coordinator.Ask(Remove("k"), through: "a"));
-        Assert.Equal(OperatorOutcome.NotFound, coordinator.Ask(Remove("again")).Outcome);
+        Assert.Equal(result, coordinator.Execute(Remove("k"), through: "a"));
+        Assert.Equal(OperatorOutcome.NotFound, coordinator.Execute(Remove("again")).Outcome);
         var record = Assert.Single(coordinator.Log.State.Audit.Decisions.Records, record => record.Verb == "election-removed");
         Assert.Equal(("old", LastTerm, "ann", "maintenance"), (record.Election, record.Term, record.Actor, record.Reason));
     }
@@ -29,7 +29,7 @@ public sealed class RemovalTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        var result = coordinator.Ask(new OperatorCommand.RemoveElection("e", By("k")));
+        var result = coordinator.Execute(new OperatorCommand.RemoveElection("e", By("k")));
 
         Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
         Assert.Equal("e is in use by a, b, c; stop those members or restart them without e first", result.Message);
@@ -42,7 +42,7 @@ public sealed class RemovalTests
     {
         var log = Abandoned().Apply(Register("a"));
 
-        Assert.Contains("in use by a;", log.RefusalOf(new Command.Remove("old", By("k"))), StringComparison.Ordinal);
+        Assert.Contains("in use by a;", log.ApplyIgnored(new Command.Remove("old", By("k"))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class RemovalTests
     {
         var log = Abandoned().Apply(new Command.OpenSession(Session("d", 2)), new Command.Remove("old", By("k")));
 
-        Assert.True(log.Answer("k").Done);
+        Assert.True(log.ResultOf("k").Done);
     }
 
     [Fact]
@@ -58,9 +58,9 @@ public sealed class RemovalTests
     {
         var jobs = new PartitionRegistration(new Registration("jobs", 0, PromotionPolicy.Automatic), 4);
         var log = Removed().Apply(new Command.RegisterPartitions(Id("c"), jobs)).Lead("c", election: "jobs.2");
-        Assert.StartsWith("jobs is in use by c;", log.RefusalOf(new Command.Remove("jobs", By("live"))), StringComparison.Ordinal);
+        Assert.StartsWith("jobs is in use by c;", log.ApplyIgnored(new Command.Remove("jobs", By("live"))), StringComparison.Ordinal);
         log.Apply(Close("c"));
-        Assert.Equal("jobs.2 is a partition of jobs; remove the whole set", log.RefusalOf(new Command.Remove("jobs.2", By("one"))));
+        Assert.Equal("jobs.2 is a partition of jobs; remove the whole set", log.ApplyIgnored(new Command.Remove("jobs.2", By("one"))));
 
         log.Apply(new Command.Remove("jobs", By("all")));
 
@@ -72,7 +72,7 @@ public sealed class RemovalTests
     [Fact]
     public void An_open_request_is_withdrawn()
     {
-        var log = Asked(Approved()).Apply(Close("b"), Close("c"), new Command.Remove("e", By("k")));
+        var log = WithOpenRequest(Approved()).Apply(Close("b"), Close("c"), new Command.Remove("e", By("k")));
 
         Assert.Single(log.Events.OfType<ClusterEvent.RequestClosed>());
         Assert.Equal(["request-withdrawn", "election-removed"], log.State.Audit.Records.TakeLast(2).Select(record => record.Verb));
@@ -84,7 +84,7 @@ public sealed class RemovalTests
         var log = ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", By("handover")))
             .Apply(Close("a"), Close("b"), Close("c"), new Command.Remove("e", By("k")));
 
-        Assert.Equal((OperatorOutcome.Conflict, "e was removed"), (log.Answer("handover").Outcome, log.Answer("handover").Message));
+        Assert.Equal((OperatorOutcome.Conflict, "e was removed"), (log.ResultOf("handover").Outcome, log.ResultOf("handover").Message));
     }
 
     [Fact]
@@ -131,30 +131,30 @@ public sealed class RemovalTests
         var coordinator = CoordinatorHarness.Settled(Abandoned());
         coordinator.Crash("a");
 
-        var first = coordinator.Ask(Remove("k") with { DryRun = true }).Message;
+        var first = coordinator.Execute(Remove("k") with { DryRun = true }).Message;
 
         Assert.StartsWith("would be done: old is removed; this begins data format 3, which cannot be undone", first, StringComparison.Ordinal);
         Assert.EndsWith("upgrade if older: a", first, StringComparison.Ordinal);
         Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
         var raised = CoordinatorHarness.Settled(Abandoned().Apply(new Command.RaiseFormat(DataFormat.Latest)));
-        Assert.Equal("would be done: old is removed", raised.Ask(Remove("k") with { DryRun = true }).Message);
+        Assert.Equal("would be done: old is removed", raised.Execute(Remove("k") with { DryRun = true }).Message);
     }
 
     [Fact]
     public void Members_of_an_earlier_release_are_named_until_they_are_upgraded()
     {
         var coordinator = CoordinatorHarness.Settled(Abandoned());
-        coordinator.Greet("a", maxFormat: 0);
-        coordinator.Greet("b", maxFormat: 0);
+        coordinator.SendHello("a", maxFormat: 0);
+        coordinator.SendHello("b", maxFormat: 0);
 
-        var result = coordinator.Ask(Remove("k"), through: "c");
+        var result = coordinator.Execute(Remove("k"), through: "c");
 
         Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
         Assert.StartsWith("a, b run a release that does not support data format 3", result.Message, StringComparison.Ordinal);
         Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
-        coordinator.Greet("a");
-        coordinator.Greet("b");
-        Assert.True(coordinator.Ask(Remove("later")).Done);
+        coordinator.SendHello("a");
+        coordinator.SendHello("b");
+        Assert.True(coordinator.Execute(Remove("later")).Done);
     }
 
     [Theory]
@@ -169,7 +169,7 @@ public sealed class RemovalTests
         coordinator.CommitAll();
         Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("b"));
 
-        coordinator.Greet("a", maxFormat: 0);
+        coordinator.SendHello("a", maxFormat: 0);
         coordinator.CommitAll();
         Assert.StartsWith("a runs a release", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message, StringComparison.Ordinal);
     }
@@ -181,7 +181,7 @@ public sealed class RemovalTests
         coordinator.Crash("a");
         coordinator.Crash("b");
 
-        var result = coordinator.Until(2_500).Ask(Remove("k"), through: "c");
+        var result = coordinator.Until(2_500).Execute(Remove("k"), through: "c");
 
         Assert.StartsWith("the release of a, b is unknown", result.Message, StringComparison.Ordinal);
     }
@@ -191,7 +191,7 @@ public sealed class RemovalTests
     {
         var coordinator = CoordinatorHarness.Settled(Removed());
 
-        coordinator.Greet("a", incarnation: 2, maxFormat: 0);
+        coordinator.SendHello("a", incarnation: 2, maxFormat: 0);
 
         Assert.Contains("data format 3", Assert.Single(coordinator.SentTo<SessionMessage.Rejected>("a")).Reason, StringComparison.Ordinal);
     }

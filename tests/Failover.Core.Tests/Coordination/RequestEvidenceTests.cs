@@ -11,14 +11,14 @@ public sealed class RequestEvidenceTests
     public void A_request_opens_with_the_probe_results_for_the_old_leader()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved(2)));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: true);
         coordinator.CommitAll();
         Assert.Null(coordinator.Log.Election.Request);
         Assert.Equal("a", Assert.Single(coordinator.SentTo<SessionMessage.Probe>("b")).Member);
         Assert.Single(coordinator.SentTo<SessionMessage.Probe>("c"));
 
-        coordinator.See("a", Reachability.Refuses);
+        coordinator.ReportProbes("a", Reachability.Refuses);
         var request = coordinator.Log.Request;
         Assert.Equal((Id("b"), 1, 2, "every change of leader needs approval"), (request.Candidate, request.Revision, request.ApprovalsNeeded, request.Why));
         Assert.Equal((VacancyCause.CrashConfirmed, Id("a"), true, Reachability.Refuses), (request.Evidence.Cause, request.Evidence.OldLeader, request.Evidence.LeaseHasRunOut, request.Evidence.OldLeaderAddress));
@@ -32,8 +32,8 @@ public sealed class RequestEvidenceTests
     public void A_new_process_at_the_address_of_the_old_leader_is_not_mistaken_for_it()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: true);
         coordinator.CommitAll();
         foreach (var other in new[] { "b", "c" })
         {
@@ -104,13 +104,13 @@ public sealed class RequestEvidenceTests
     public void Probes_from_before_the_old_leader_was_reinstated_are_not_evidence()
     {
         var coordinator = Crashed(Approved());
-        ComeBack(coordinator);
+        RestartOldLeader(coordinator);
         Assert.Equal(Id("a", 2), coordinator.Log.Election.Leader);
 
         coordinator.Until(5_000);
-        coordinator.Lose("a");
-        coordinator.Answer(refused: false);
-        MissUntilAsked(coordinator, 5_250);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: false);
+        SilenceUntilRequestOpens(coordinator, 5_250);
 
         Assert.Equal((VacancyCause.LeaseExpired, Reachability.Silent), (coordinator.Log.Request.Evidence.Cause, coordinator.Log.Request.Evidence.OldLeaderAddress));
     }
@@ -119,7 +119,7 @@ public sealed class RequestEvidenceTests
     public void A_frozen_leader_with_an_open_connection_is_not_counted_as_connected()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        MissUntilAsked(coordinator, 250);
+        SilenceUntilRequestOpens(coordinator, 250);
 
         var evidence = coordinator.Log.Request.Evidence;
         Assert.Equal((VacancyCause.LeaseExpired, 2, 3, 0), (evidence.Cause, evidence.Connected, evidence.Members, evidence.QuorumMargin));
@@ -132,7 +132,7 @@ public sealed class RequestEvidenceTests
         coordinator.Clear();
         coordinator.Until(1_250);
         Assert.Single(coordinator.SentTo<SessionMessage.Probe>("b"));
-        coordinator.See("a", Reachability.Answers);
+        coordinator.ReportProbes("a", Reachability.Answers);
         coordinator.Until(2_000);
 
         Assert.Equal((2, Reachability.Answers), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
@@ -144,26 +144,26 @@ public sealed class RequestEvidenceTests
         var coordinator = Crashed(Approved());
         coordinator.Clear();
         coordinator.Until(1_250);
-        coordinator.See("a", Reachability.Answers);
+        coordinator.ReportProbes("a", Reachability.Answers);
         coordinator.Until(2_250);
-        var answered = coordinator.Log.Request.Revision;
+        var responded = coordinator.Log.Request.Revision;
 
         foreach (var (at, seen) in new[] { (3_250, Reachability.Silent), (4_250, Reachability.Answers), (5_250, Reachability.Silent), (6_250, Reachability.Answers) })
         {
-            coordinator.See("a", seen);
+            coordinator.ReportProbes("a", seen);
             coordinator.Until(at);
-            Assert.Equal((answered, Reachability.Answers), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
+            Assert.Equal((responded, Reachability.Answers), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
         }
 
-        coordinator.See("a", Reachability.Silent);
+        coordinator.ReportProbes("a", Reachability.Silent);
         coordinator.Until(7_250);
-        coordinator.See("a", Reachability.Silent);
+        coordinator.ReportProbes("a", Reachability.Silent);
         coordinator.Until(8_250);
-        Assert.Equal((answered + 1, Reachability.Silent), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
+        Assert.Equal((responded + 1, Reachability.Silent), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
     }
 
     /// <summary>Keeps a silent until a promotion request opens.</summary>
-    private static void MissUntilAsked(CoordinatorHarness coordinator, int from)
+    private static void SilenceUntilRequestOpens(CoordinatorHarness coordinator, int from)
     {
         for (var at = from; coordinator.Log.Election.Request is null && at < from + 4_000; at += 250)
         {
@@ -172,7 +172,7 @@ public sealed class RequestEvidenceTests
             coordinator.Renew("c");
             coordinator.Coordinator.Tick(coordinator.Now);
             coordinator.CommitAll();
-            coordinator.See("a", Reachability.Silent);
+            coordinator.ReportProbes("a", Reachability.Silent);
         }
     }
 }

@@ -10,7 +10,7 @@ public sealed class RequestTests
     public void A_rejected_candidate_has_the_reason_in_its_row()
     {
         var coordinator = Crashed(Approved());
-        coordinator.Ask(new OperatorCommand.Reject("e", 1, 1, Operator("ann", "k", "it is being repaired")));
+        coordinator.Execute(new OperatorCommand.Reject("e", 1, 1, Operator("ann", "k", "it is being repaired")));
         coordinator.At(300).Coordinator.Tick(coordinator.Now);
         coordinator.CommitAll();
 
@@ -45,7 +45,7 @@ public sealed class RequestTests
         var coordinator = CoordinatorHarness.Settled(log.Lead("a", election: "other"));
         coordinator.Crash("a");
         var other = log.State.Elections["other"].Request!;
-        Assert.True(coordinator.Ask(new OperatorCommand.Approve("other", other.Number, 1, "b", false, Operator("ann", "k"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.Approve("other", other.Number, 1, "b", false, Operator("ann", "k"))).Done);
         coordinator.Until(900);
         Assert.Equal((1, Id("b")), (log.Request.Revision, log.Request.Candidate));
 
@@ -60,7 +60,7 @@ public sealed class RequestTests
         var coordinator = Crashed(Approved());
         coordinator.Receive("b", new SessionMessage.Position("e", 7));
         coordinator.Until(5_000);
-        coordinator.See("a", Reachability.Refuses);
+        coordinator.ReportProbes("a", Reachability.Refuses);
         coordinator.Until(9_000);
 
         Assert.Equal(1, coordinator.Log.Request.Revision);
@@ -70,7 +70,7 @@ public sealed class RequestTests
     public void Changing_the_required_approvals_causes_a_revision()
     {
         var coordinator = Crashed(Approved());
-        coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
         coordinator.Until(500);
 
         Assert.Equal((2, 2), (coordinator.Log.Request.Revision, coordinator.Log.Request.ApprovalsNeeded));
@@ -86,7 +86,7 @@ public sealed class RequestTests
         coordinator.CommitAll();
         Assert.Equal((2, null, "no candidate is eligible"), (coordinator.Log.Request.Revision, coordinator.Log.Request.Candidate, coordinator.Log.Request.Why));
 
-        var result = coordinator.Ask(new OperatorCommand.Approve("e", 1, 2, null, false, Operator("ann", "k")));
+        var result = coordinator.Execute(new OperatorCommand.Approve("e", 1, 2, null, false, Operator("ann", "k")));
         Assert.Equal((OperatorOutcome.Conflict, "candidate"), (result.Outcome, result.Field));
     }
 
@@ -94,11 +94,11 @@ public sealed class RequestTests
     public void The_old_leader_is_reinstated_before_an_operator_decides()
     {
         var coordinator = Crashed(Approved(2));
-        coordinator.Ask(Approve("ann"));
-        ComeBack(coordinator);
+        coordinator.Execute(Approve("ann"));
+        RestartOldLeader(coordinator);
 
         Assert.Equal((Id("a", 2), null), (coordinator.Log.Election.Leader, coordinator.Log.Election.Request));
-        var late = coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("bob", "late")));
+        var late = coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("bob", "late")));
         Assert.Equal(OperatorOutcome.Conflict, late.Outcome);
         Assert.Contains("promoted a#2; e is now: a leads in term 2", late.Message, StringComparison.Ordinal);
     }
@@ -107,7 +107,7 @@ public sealed class RequestTests
     public void The_old_leader_is_an_ordinary_candidate_if_reinstatement_needs_approval()
     {
         var coordinator = Crashed(Approved() with { ApproveReturn = true });
-        ComeBack(coordinator);
+        RestartOldLeader(coordinator);
         coordinator.Until(1_000);
 
         Assert.True(coordinator.Log.Election.IsVacant);
@@ -118,31 +118,31 @@ public sealed class RequestTests
     public void A_rejection_proposes_the_next_candidate_until_none_is_left()
     {
         var coordinator = Crashed(Approved());
-        Assert.True(coordinator.Ask(new OperatorCommand.Reject("e", 1, 1, Operator("ann", "1"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.Reject("e", 1, 1, Operator("ann", "1"))).Done);
         Assert.Equal((2L, Id("c")), (coordinator.Log.Request.Number, coordinator.Log.Request.Candidate));
 
-        coordinator.Ask(new OperatorCommand.Reject("e", 2, 1, Operator("ann", "2")));
+        coordinator.Execute(new OperatorCommand.Reject("e", 2, 1, Operator("ann", "2")));
         coordinator.Until(3_000);
         Assert.Null(coordinator.Log.Election.Request);
         Assert.Contains("every eligible candidate was rejected or timed out", Explain(coordinator).Summary, StringComparison.Ordinal);
 
-        Assert.True(coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "3"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "3"))).Done);
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
     [Fact]
     public void An_approval_waits_for_members_that_have_not_yet_connected_to_a_new_coordinator()
     {
-        var coordinator = new CoordinatorHarness(Asked(Approved()));
+        var coordinator = new CoordinatorHarness(WithOpenRequest(Approved()));
         coordinator.Become();
-        coordinator.Greet("c");
+        coordinator.SendHello("c");
         coordinator.Renew("c");
         coordinator.Renew("c");
         coordinator.Receive("c", new SessionMessage.CommandRequest(Approve("ann")));
         coordinator.CommitAll();
         Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("c"));
 
-        coordinator.Greet("b");
+        coordinator.SendHello("b");
         coordinator.Renew("b");
         coordinator.Renew("b");
         coordinator.CommitAll();
@@ -153,9 +153,9 @@ public sealed class RequestTests
     [Fact]
     public void An_approval_stops_waiting_for_a_member_that_does_not_connect()
     {
-        var coordinator = new CoordinatorHarness(Asked(Approved()));
+        var coordinator = new CoordinatorHarness(WithOpenRequest(Approved()));
         coordinator.Become();
-        coordinator.Greet("c");
+        coordinator.SendHello("c");
         coordinator.Renew("c");
         coordinator.Renew("c");
         coordinator.Receive("c", new SessionMessage.CommandRequest(Approve("ann")));
@@ -170,7 +170,7 @@ public sealed class RequestTests
     public void A_policy_that_becomes_automatic_fills_the_vacancy_at_once()
     {
         var coordinator = Crashed(Approved());
-        coordinator.Ask(new OperatorCommand.SetPolicy("e", PromotionPolicy.Automatic, Operator("root", "auto")));
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", PromotionPolicy.Automatic, Operator("root", "auto")));
 
         Assert.Equal((Id("b"), null), (coordinator.Log.Election.Leader, coordinator.Log.Election.Request));
     }
@@ -199,7 +199,7 @@ public sealed class RequestTests
 
         Assert.Equal(("the first leader needs approval", Reachability.Unknown), (coordinator.Log.Request.Why, coordinator.Log.Request.Evidence.OldLeaderAddress));
         Assert.Null(coordinator.Log.Request.Evidence.OldLeader);
-        Assert.True(coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, "c", false, Operator("ann", "k"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, "c", false, Operator("ann", "k"))).Done);
         Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
     }
 }

@@ -15,7 +15,7 @@ public sealed class RequestTimeoutTests
         coordinator.Until(10_000);
         Assert.True(coordinator.Log.Request.IsEscalated);
         Assert.Single(coordinator.Log.State.Audit.Records, record => record.Verb == "request-escalated");
-        Assert.True(coordinator.Ask(Approve("ann")).Done);
+        Assert.True(coordinator.Execute(Approve("ann")).Done);
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public sealed class RequestTimeoutTests
         coordinator.Until(4_000);
         Assert.Null(coordinator.Log.Election.Request);
 
-        ComeBack(coordinator);
+        RestartOldLeader(coordinator);
         Assert.Equal((2L, Id("a", 2)), (coordinator.Log.Request.Number, coordinator.Log.Request.Candidate));
     }
 
@@ -46,7 +46,7 @@ public sealed class RequestTimeoutTests
     {
         var coordinator = Crashed(Approved());
         coordinator.Until(5_000);
-        coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote }, Operator("root", "k")));
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote }, Operator("root", "k")));
         coordinator.Until(6_999);
         Assert.True(coordinator.Log.Election.IsVacant);
 
@@ -75,14 +75,15 @@ public sealed class RequestTimeoutTests
     [Fact]
     public void A_new_coordinator_restarts_the_request_timeout_and_keeps_the_approvals()
     {
-        var log = Asked(Approved(2) with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote }).Approve("b", "ann");
+        var log = WithOpenRequest(Approved(2) with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote })
+            .Approve("b", "ann");
         log.Apply(new Command.ReviseRequest("e", 1, 1, Id("b"), "every change of leader needs approval", EvidenceOf("b", "c"))).Approve("b", "ann", key: "again");
         var coordinator = CoordinatorHarness.Settled(log);
-        coordinator.See("a", Reachability.Unknown);
+        coordinator.ReportProbes("a", Reachability.Unknown);
         coordinator.Until(1_900);
         Assert.Single(coordinator.Log.Request.Approvals);
 
-        Assert.True(coordinator.Ask(new OperatorCommand.Approve("e", 1, 2, null, false, Operator("bob", "b"))).Done);
+        Assert.True(coordinator.Execute(new OperatorCommand.Approve("e", 1, 2, null, false, Operator("bob", "b"))).Done);
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
@@ -90,12 +91,12 @@ public sealed class RequestTimeoutTests
     public void A_pause_prevents_promotion_but_does_not_stop_the_timeout()
     {
         var coordinator = Crashed(Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote });
-        coordinator.Ask(new OperatorCommand.PauseElection("e", null, Operator("ann", "p")));
+        coordinator.Execute(new OperatorCommand.PauseElection("e", null, Operator("ann", "p")));
         coordinator.Until(4_000);
         Assert.Equal((1, true), (coordinator.Log.Request.Revision, coordinator.Log.Election.IsVacant));
-        Assert.Equal(OperatorOutcome.Conflict, coordinator.Ask(Approve("bob")).Outcome);
+        Assert.Equal(OperatorOutcome.Conflict, coordinator.Execute(Approve("bob")).Outcome);
 
-        coordinator.Ask(new OperatorCommand.ResumeElection("e", Operator("ann", "r")));
+        coordinator.Execute(new OperatorCommand.ResumeElection("e", Operator("ann", "r")));
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 }

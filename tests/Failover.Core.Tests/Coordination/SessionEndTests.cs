@@ -58,9 +58,9 @@ public sealed class SessionEndTests
     public void Rule4_a_session_is_opened_after_its_process_responded_at_its_address()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Greet("b", incarnation: 2);
+        coordinator.SendHello("b", incarnation: 2);
         Assert.Empty(coordinator.Proposed());
-        Assert.Equal("b", coordinator.Answer(refused: false, StateBuilder.ProcessOf("b", 2)).Member);
+        Assert.Equal("b", coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("b", 2)).Member);
 
         Assert.Equal(StateBuilder.Id("b", 2), Assert.IsType<Command.OpenSession>(Assert.Single(coordinator.Commit())).Session.Id);
         Assert.Equal(StateBuilder.Id("b", 2), Assert.Single(coordinator.SentTo<SessionMessage.Welcome>("b")).Id);
@@ -73,8 +73,8 @@ public sealed class SessionEndTests
     public void Rule4_no_session_is_opened_for_a_process_that_is_not_at_its_address(bool refused, bool another, string reason)
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Greet("a", incarnation: 2, channel: 9);
-        coordinator.Answer(refused, another ? StateBuilder.ProcessOf("a") : null);
+        coordinator.SendHello("a", incarnation: 2, channel: 9);
+        coordinator.CompleteProbe(refused, another ? StateBuilder.ProcessOf("a") : null);
 
         Assert.Empty(coordinator.Proposed());
         var message = Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>(), send => send.Channel == 9).Message;
@@ -85,7 +85,7 @@ public sealed class SessionEndTests
     public void Rule4_another_process_cannot_resume_an_open_session()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Greet("a", process: Guid.NewGuid(), channel: 9);
+        coordinator.SendHello("a", process: Guid.NewGuid(), channel: 9);
 
         var message = Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>(), send => send.Channel == 9).Message;
         Assert.Equal(1, Assert.IsType<SessionMessage.Outdated>(message).LastIncarnation);
@@ -95,7 +95,7 @@ public sealed class SessionEndTests
     public void Rule4_a_name_that_is_not_configured_is_rejected()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Greet("x", channel: 9);
+        coordinator.SendHello("x", channel: 9);
 
         var message = Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>()).Message;
         Assert.Contains("'x' is not a configured member", Assert.IsType<SessionMessage.Rejected>(message).Reason, StringComparison.Ordinal);
@@ -106,8 +106,8 @@ public sealed class SessionEndTests
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
-        coordinator.Greet("a", incarnation: 2);
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a", 2));
+        coordinator.SendHello("a", incarnation: 2);
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a", 2));
         Assert.Empty(coordinator.Proposed());
 
         coordinator.Until(2_100);
@@ -118,8 +118,8 @@ public sealed class SessionEndTests
     public void Rule6_a_closed_idle_connection_and_a_refused_probe_end_the_session_and_promote_in_one_entry()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Lose("a");
-        Assert.Equal(StateBuilder.EndPointOf("a"), coordinator.Answer(refused: true).EndPoint);
+        coordinator.LoseConnections("a");
+        Assert.Equal(StateBuilder.EndPointOf("a"), coordinator.CompleteProbe(refused: true).EndPoint);
 
         Assert.Collection(
             coordinator.Commit(),
@@ -142,8 +142,8 @@ public sealed class SessionEndTests
     public void Rule6_a_response_from_another_process_after_the_idle_connection_closed_proves_a_crash()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a", 2));
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a", 2));
 
         Assert.Equal(VacancyCause.CrashConfirmed, Assert.IsType<Command.CloseSession>(coordinator.Commit()[0]).Cause);
     }
@@ -152,8 +152,8 @@ public sealed class SessionEndTests
     public void Rule6_a_probe_timeout_proves_nothing_and_the_lease_decides()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: false);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: false);
         Assert.Empty(coordinator.Proposed());
 
         coordinator.At(250).Coordinator.Tick(coordinator.Now);
@@ -166,8 +166,8 @@ public sealed class SessionEndTests
     public void Rule6_a_process_that_responds_has_not_crashed()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: false, StateBuilder.ProcessOf("a"));
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: false, StateBuilder.ProcessOf("a"));
 
         coordinator.At(300).Coordinator.Tick(coordinator.Now);
         Assert.Empty(coordinator.Outputs().OfType<CoordinatorOutput.Probe>());
@@ -182,8 +182,8 @@ public sealed class SessionEndTests
     {
         var coordinator = new CoordinatorHarness(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Applied(coordinator.Log.State, [], coordinator.Now);
-        coordinator.EndIdle("a");
-        coordinator.Answer(refused);
+        coordinator.CloseIdleConnection("a");
+        coordinator.CompleteProbe(refused);
 
         coordinator.At(2_001).Become();
         Assert.Empty(coordinator.Outputs().OfType<CoordinatorOutput.Probe>());
@@ -194,8 +194,8 @@ public sealed class SessionEndTests
     public void Rule6_a_session_that_is_connected_has_not_crashed()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.EndIdle("a");
-        coordinator.Answer(refused: true);
+        coordinator.CloseIdleConnection("a");
+        coordinator.CompleteProbe(refused: true);
 
         Assert.Empty(coordinator.Proposed());
     }
@@ -205,8 +205,8 @@ public sealed class SessionEndTests
     {
         var coordinator = new CoordinatorHarness(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Applied(coordinator.Log.State, [], coordinator.Now);
-        coordinator.EndIdle("a");
-        coordinator.Answer(refused: true);
+        coordinator.CloseIdleConnection("a");
+        coordinator.CompleteProbe(refused: true);
         Assert.Empty(coordinator.Proposed());
 
         coordinator.Become();

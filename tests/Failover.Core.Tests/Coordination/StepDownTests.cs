@@ -55,7 +55,7 @@ public sealed class StepDownTests
             coordinator.Coordinator.Tick(coordinator.Now);
         }
 
-        coordinator.PassBarriers(succeeded);
+        coordinator.CompleteReadIndexRounds(succeeded);
         coordinator.Until(1_500);
         Assert.False(HasSteppedDown(coordinator));
 
@@ -89,8 +89,8 @@ public sealed class StepDownTests
         coordinator.Until(5_000);
         Assert.False(HasSteppedDown(coordinator));
 
-        coordinator.Greet("b", incarnation: 2);
-        coordinator.Answer(refused: false, ProcessOf("b", 2));
+        coordinator.SendHello("b", incarnation: 2);
+        coordinator.CompleteProbe(refused: false, ProcessOf("b", 2));
         coordinator.CommitAll();
         coordinator.Until(5_900);
         Assert.False(HasSteppedDown(coordinator));

@@ -17,7 +17,7 @@ public sealed class VoterChangeTests
         Connect(coordinator, "x");
 
         Assert.Equal($"would be done: a, b, c, x vote, and 1 of 4 may fail; {Now}; {AtX}", Try(coordinator, by => new OperatorCommand.AddMember("x", by)));
-        coordinator.Lose("b");
+        coordinator.LoseConnections("b");
         Assert.Equal($"would be done: a, c vote, and neither may fail; {Now}", Try(coordinator, by => new OperatorCommand.RemoveMember("b", by)));
         Assert.Equal($"would be done: a, c, x vote, and 1 of 3 may fail; {Now}; {AtX}", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "x", by)));
         Assert.Equal(
@@ -40,8 +40,8 @@ public sealed class VoterChangeTests
         Assert.Equal("'x' has no vote; those who have one are a, b, c", Try(coordinator, by => new OperatorCommand.RemoveMember("x", by)));
         Assert.Equal("b is alive: add x first, then remove b", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "x", by)));
         Assert.StartsWith("b is alive: stop it first", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "b", by)), StringComparison.Ordinal);
-        coordinator.Lose("a");
-        coordinator.Lose("b");
+        coordinator.LoseConnections("a");
+        coordinator.LoseConnections("b");
         Assert.Equal(
             "a, b, c, x would vote, and a, b, x are not connected: without a majority nothing could be decided any more. Start them first",
             Try(coordinator, by => new OperatorCommand.AddMember("x", by), through: "c"));
@@ -85,7 +85,7 @@ public sealed class VoterChangeTests
     {
         var coordinator = new CoordinatorHarness(Voting());
         coordinator.Become();
-        coordinator.Greet("c");
+        coordinator.SendHello("c");
         coordinator.Renew("c");
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.ReplaceMember("b", "b", Operator("ann", "renew"))));
         coordinator.CommitAll();
@@ -93,7 +93,7 @@ public sealed class VoterChangeTests
 
         if (comes)
         {
-            coordinator.Greet("b");
+            coordinator.SendHello("b");
         }
 
         coordinator.At(2_000).Renew("c");
@@ -107,7 +107,7 @@ public sealed class VoterChangeTests
     {
         var coordinator = new CoordinatorHarness(Voting());
         coordinator.Become();
-        coordinator.Greet("c");
+        coordinator.SendHello("c");
         coordinator.Renew("c");
 
         Assert.EndsWith(
@@ -125,7 +125,7 @@ public sealed class VoterChangeTests
 
         Assert.StartsWith("x does not respond at typo:1 (timed out)", Add(coordinator, "typo:1"), StringComparison.Ordinal);
         Assert.StartsWith("a second process named x responds at clone:1", Add(coordinator, "clone:1"), StringComparison.Ordinal);
-        Assert.False(coordinator.Ask(new OperatorCommand.AddMember("x", Operator("ann", "add")) { Address = "typo:1" }).Done);
+        Assert.False(coordinator.Execute(new OperatorCommand.AddMember("x", Operator("ann", "add")) { Address = "typo:1" }).Done);
         Assert.Null(coordinator.Log.State.Voters);
     }
 
@@ -143,7 +143,7 @@ public sealed class VoterChangeTests
     public void A_stopped_voter_is_not_moved_to_a_taken_address()
     {
         var coordinator = Coordinate();
-        coordinator.Lose("b");
+        coordinator.LoseConnections("b");
         coordinator.Findings["taken:1"] = new AddressFinding(AddressOutcome.Taken, Problem: "it is the address of a");
 
         Assert.Equal("taken:1 cannot be the address of b: it is the address of a", Move(coordinator, "taken:1"));
@@ -235,13 +235,13 @@ public sealed class VoterChangeTests
             new Command.SettleVoters(generation));
         var record = log.State.Audit.Records[^1];
         Assert.Equal(("members-changed", "ann"), (record.Verb, record.Actor));
-        Assert.StartsWith("now ", log.Answer($"change {generation}").Message, StringComparison.Ordinal);
+        Assert.StartsWith("now ", log.ResultOf($"change {generation}").Message, StringComparison.Ordinal);
         return (record.Member, record.Detail);
     }
 
     private string Try(CoordinatorHarness coordinator, Func<OperatorNote, OperatorCommand> command, string through = "a")
     {
-        var result = coordinator.Ask(command(Operator("ann", $"try {++_commands}")) with { DryRun = true }, through);
+        var result = coordinator.Execute(command(Operator("ann", $"try {++_commands}")) with { DryRun = true }, through);
         Assert.True(result.IsDryRun);
         return result.Message;
     }

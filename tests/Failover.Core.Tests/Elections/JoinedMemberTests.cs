@@ -36,7 +36,7 @@ public sealed class JoinedMemberTests
         var log = Join(StateBuilder.ThreeCandidates(), "x", 5);
         log.Apply(new Command.CloseSession(StateBuilder.Id("x", 5), VacancyCause.LeaseExpired, "silent"));
 
-        Assert.Equal("incarnation 5 is not above 5", log.RefusalOf(new Command.OpenSession(Session("x", 5))));
+        Assert.Equal("incarnation 5 is not above 5", log.ApplyIgnored(new Command.OpenSession(Session("x", 5))));
         Assert.Equal(6, Join(log, "x", 6).State.SessionOf("x")!.Id.Incarnation);
     }
 

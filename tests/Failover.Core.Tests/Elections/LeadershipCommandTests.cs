@@ -24,29 +24,29 @@ public sealed class LeadershipCommandTests
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 0));
 
-        builder.RefusalOf(new Command.Promote("e", 0, Id("b")));
-        builder.RefusalOf(new Command.Promote("e", 2, Id("b")));
+        builder.ApplyIgnored(new Command.Promote("e", 0, Id("b")));
+        builder.ApplyIgnored(new Command.Promote("e", 2, Id("b")));
         Assert.True(builder.State.Elections["e"].IsVacant);
     }
 
     [Fact]
     public void An_election_with_a_leader_rejects_a_promotion() =>
-        ThreeCandidates().Lead("a").RefusalOf(new Command.Promote("e", 1, Id("b")));
+        ThreeCandidates().Lead("a").ApplyIgnored(new Command.Promote("e", 1, Id("b")));
 
     [Fact]
     public void An_election_that_does_not_exist_gets_no_leader() =>
-        ThreeCandidates().RefusalOf(new Command.Promote("none", 0, Id("a")));
+        ThreeCandidates().ApplyIgnored(new Command.Promote("none", 0, Id("a")));
 
     [Fact]
     public void An_ineligible_member_is_not_promoted()
     {
-        AssertRefused("not open", Id("a", 2));
-        AssertRefused("deposed", Id("a"), new Command.Depose(Id("a"), null, By("k")));
-        AssertRefused("unfit", Id("a"), new Command.SetFitness(Id("a"), "disk"));
-        AssertRefused("paused", Id("a"), new Command.SetPause("e", By("k"), null));
-        AssertRefused("drained", Id("a"), new Command.Drain("a", By("k")));
-        AssertRefused("no candidate", Id("d"), new Command.OpenSession(Session("d")));
-        AssertRefused(
+        AssertIgnored("not open", Id("a", 2));
+        AssertIgnored("deposed", Id("a"), new Command.Depose(Id("a"), null, By("k")));
+        AssertIgnored("unfit", Id("a"), new Command.SetFitness(Id("a"), "disk"));
+        AssertIgnored("paused", Id("a"), new Command.SetPause("e", By("k"), null));
+        AssertIgnored("drained", Id("a"), new Command.Drain("a", By("k")));
+        AssertIgnored("no candidate", Id("d"), new Command.OpenSession(Session("d")));
+        AssertIgnored(
             "quarantined",
             Id("a"),
             new Command.Promote("e", 0, Id("a")),
@@ -58,8 +58,8 @@ public sealed class LeadershipCommandTests
     {
         var builder = ThreeCandidates().Lead("a");
 
-        builder.RefusalOf(new Command.Vacate("e", 0, VacancyCause.Resigned, null, 0));
-        builder.RefusalOf(new Command.Vacate("e", 2, VacancyCause.Resigned, null, 0));
+        builder.ApplyIgnored(new Command.Vacate("e", 0, VacancyCause.Resigned, null, 0));
+        builder.ApplyIgnored(new Command.Vacate("e", 2, VacancyCause.Resigned, null, 0));
         Assert.Equal(Id("a"), builder.State.Elections["e"].Leader);
     }
 
@@ -68,7 +68,7 @@ public sealed class LeadershipCommandTests
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, "tired", 0));
 
-        builder.RefusalOf(new Command.Vacate("e", 1, VacancyCause.Unhealthy, null, 0));
+        builder.ApplyIgnored(new Command.Vacate("e", 1, VacancyCause.Unhealthy, null, 0));
         Assert.Equal(VacancyCause.Resigned, builder.State.Elections["e"].Cause);
     }
 
@@ -76,8 +76,8 @@ public sealed class LeadershipCommandTests
     public void A_quarantine_excludes_its_member_until_it_is_lifted()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 500));
-        builder.RefusalOf(new Command.Promote("e", 1, Id("a")));
-        builder.RefusalOf(new Command.LiftQuarantine("e", "b", 1));
+        builder.ApplyIgnored(new Command.Promote("e", 1, Id("a")));
+        builder.ApplyIgnored(new Command.LiftQuarantine("e", "b", 1));
 
         builder.Apply(new Command.LiftQuarantine("e", "a", 1)).Lead("a");
     }
@@ -90,8 +90,8 @@ public sealed class LeadershipCommandTests
             .Apply(new Command.PromoteByOperator("e", 1, Id("a"), true, By("force")))
             .Apply(new Command.Vacate("e", 2, VacancyCause.Resigned, null, 500));
 
-        builder.RefusalOf(new Command.LiftQuarantine("e", "a", 1));
-        builder.RefusalOf(new Command.Promote("e", 2, Id("a")));
+        builder.ApplyIgnored(new Command.LiftQuarantine("e", "a", 1));
+        builder.ApplyIgnored(new Command.Promote("e", 2, Id("a")));
         builder.Apply(new Command.LiftQuarantine("e", "a", 2)).Lead("a");
     }
 
@@ -120,7 +120,7 @@ public sealed class LeadershipCommandTests
         Assert.Equal(4, builder.State.Elections["e"].History[0].Term);
     }
 
-    private static void AssertRefused(string reason, SessionId leader, params Command[] before)
+    private static void AssertIgnored(string reason, SessionId leader, params Command[] before)
     {
         var builder = ThreeCandidates();
         foreach (var command in before)
@@ -128,6 +128,6 @@ public sealed class LeadershipCommandTests
             builder.Apply(command);
         }
 
-        Assert.Contains(reason, builder.RefusalOf(new Command.Promote("e", builder.Term(), leader)), StringComparison.Ordinal);
+        Assert.Contains(reason, builder.ApplyIgnored(new Command.Promote("e", builder.Term(), leader)), StringComparison.Ordinal);
     }
 }

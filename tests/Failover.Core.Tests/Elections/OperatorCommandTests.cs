@@ -10,7 +10,7 @@ public sealed class OperatorCommandTests
     {
         var builder = ThreeCandidates().Apply(new Command.Drain("a", By("k"))).Apply(new Command.Undrain("a", By("back")));
 
-        builder.RefusalOf(new Command.Drain("a", By("k")));
+        builder.ApplyIgnored(new Command.Drain("a", By("k")));
         Assert.Null(builder.State.Members["a"].Drained);
     }
 
@@ -18,10 +18,10 @@ public sealed class OperatorCommandTests
     public void At_most_once_a_rejected_command_stays_rejected()
     {
         var builder = ThreeCandidates();
-        builder.RefusalOf(new Command.ClearPause("e", By("k")));
+        builder.ApplyIgnored(new Command.ClearPause("e", By("k")));
         builder.Apply(new Command.SetPause("e", By("p"), null));
 
-        builder.RefusalOf(new Command.ClearPause("e", By("k")));
+        builder.ApplyIgnored(new Command.ClearPause("e", By("k")));
         Assert.False(builder.State.Results["k"].Done);
         Assert.NotNull(builder.State.Elections["e"].Pause);
     }
@@ -32,7 +32,7 @@ public sealed class OperatorCommandTests
         var begin = new Command.BeginHandOver("e", 1, "b", By("k"));
         var builder = ThreeCandidates().Lead("a").Apply(begin);
 
-        builder.RefusalOf(begin);
+        builder.ApplyIgnored(begin);
         Assert.DoesNotContain("k", builder.State.Results.Keys);
 
         builder.Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("b")));
@@ -71,7 +71,7 @@ public sealed class OperatorCommandTests
     {
         var builder = ThreeCandidates().Lead("a");
 
-        builder.RefusalOf(new Command.BeginHandOver("e", 2, "b", By("k")));
+        builder.ApplyIgnored(new Command.BeginHandOver("e", 2, "b", By("k")));
         Assert.False(builder.State.Results["k"].Done);
     }
 
@@ -80,7 +80,7 @@ public sealed class OperatorCommandTests
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", By("k")));
 
-        builder.RefusalOf(new Command.BeginHandOver("e", 1, "c", By("l")));
+        builder.ApplyIgnored(new Command.BeginHandOver("e", 1, "c", By("l")));
         Assert.Equal("b", builder.State.Elections["e"].HandOver?.Target);
     }
 
@@ -93,7 +93,7 @@ public sealed class OperatorCommandTests
 
         Assert.Equal(new OperatorResult("k", OperatorOutcome.Conflict, "not released", "e", 1), builder.State.Results["k"]);
         Assert.Equal(Id("a"), builder.State.Elections["e"].Leader);
-        builder.RefusalOf(new Command.AbortHandOver("e", 1, "again"));
+        builder.ApplyIgnored(new Command.AbortHandOver("e", 1, "again"));
     }
 
     [Theory]
@@ -115,10 +115,10 @@ public sealed class OperatorCommandTests
     public void A_pause_is_rejected_if_the_election_is_already_paused_or_unknown()
     {
         var builder = ThreeCandidates();
-        Assert.Contains("no election", builder.RefusalOf(new Command.SetPause("none", By("k"), null)), StringComparison.Ordinal);
+        Assert.Contains("no election", builder.ApplyIgnored(new Command.SetPause("none", By("k"), null)), StringComparison.Ordinal);
 
         builder.Apply(new Command.SetPause("e", By("l"), 500));
-        Assert.Contains("paused already, by ann", builder.RefusalOf(new Command.SetPause("e", By("m"), null)), StringComparison.Ordinal);
+        Assert.Contains("paused already, by ann", builder.ApplyIgnored(new Command.SetPause("e", By("m"), null)), StringComparison.Ordinal);
         Assert.Equal(500, builder.State.Elections["e"].Pause?.DurationMs);
     }
 
@@ -128,12 +128,12 @@ public sealed class OperatorCommandTests
         var builder = ThreeCandidates().Apply(new Command.SetPause("e", By("k"), 500)).Apply(new Command.ClearPause("e", null));
 
         Assert.Null(builder.State.Elections["e"].Pause);
-        builder.RefusalOf(new Command.ClearPause("e", null));
+        builder.ApplyIgnored(new Command.ClearPause("e", null));
     }
 
     [Fact]
     public void A_member_that_is_not_drained_cannot_be_undrained() =>
-        Assert.Contains("not drained", ThreeCandidates().RefusalOf(new Command.Undrain("a", By("k"))), StringComparison.Ordinal);
+        Assert.Contains("not drained", ThreeCandidates().ApplyIgnored(new Command.Undrain("a", By("k"))), StringComparison.Ordinal);
 
     [Fact]
     public void Every_operator_command_is_in_the_audit_trail_with_its_actor()

@@ -30,7 +30,7 @@ public sealed class PolicyTests
         var allowed = log.Election.PolicyRevision;
         log.Under(new PromotionPolicy { Name = "own", Approvals = 2 }, "later");
 
-        log.RefusalOf(new Command.Promote("e", 1, Id("b"), allowed));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("b"), allowed));
         log.Apply(new Command.Promote("e", 1, Id("b"), log.Election.PolicyRevision));
         Assert.Equal(Id("b"), log.Election.Leader);
     }
@@ -39,7 +39,7 @@ public sealed class PolicyTests
     public void A_custom_verdict_does_not_apply_under_a_built_in_policy()
     {
         var log = Vacant(Approved());
-        log.RefusalOf(new Command.Promote("e", 1, Id("b"), log.Election.PolicyRevision));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("b"), log.Election.PolicyRevision));
     }
 
     [Theory]
@@ -82,7 +82,7 @@ public sealed class PolicyTests
     {
         var log = Vacant(Approved() with { ApproveReturn = true });
         Return(log);
-        log.RefusalOf(new Command.Promote("e", 1, Id("a", 2)));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("a", 2)));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class PolicyTests
         Return(log);
 
         Assert.Equal(VacancyCause.Operator, log.Election.Cause);
-        log.RefusalOf(new Command.Promote("e", 1, Id("a", 2)));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("a", 2)));
     }
 
     [Fact]
@@ -100,12 +100,12 @@ public sealed class PolicyTests
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "r")) { ResignationMs = 500 });
         log.Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "gone"));
-        Assert.Equal((VacancyCause.Operator, OperatorOutcome.Done), (log.Election.Cause, log.Answer("r").Outcome));
+        Assert.Equal((VacancyCause.Operator, OperatorOutcome.Done), (log.Election.Cause, log.ResultOf("r").Outcome));
         Assert.Equal(500, log.Election.Quarantined["a"].DurationMs);
 
         Return(log);
         log.Apply(new Command.LiftQuarantine("e", "a", 1));
-        log.RefusalOf(new Command.Promote("e", 1, Id("a", 2)));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("a", 2)));
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class PolicyTests
         Return(log);
         log.Apply(new Command.OpenRequest("e", 1, log.Election.PolicyRevision, Id("a", 2), "asked", EvidenceOf("b")), new Command.RejectRequest("e", 1, 1, Operator("ann", "k")));
 
-        log.RefusalOf(new Command.Promote("e", 1, Id("a", 2)));
+        log.ApplyIgnored(new Command.Promote("e", 1, Id("a", 2)));
     }
 
     [Fact]
@@ -131,7 +131,7 @@ public sealed class PolicyTests
         log.Apply(new Command.ForgetPromotion("e", 2));
         log.Lead("b");
         Assert.Equal([3L, 4L], log.Election.RecentTerms);
-        log.RefusalOf(new Command.ForgetPromotion("e", 2));
+        log.ApplyIgnored(new Command.ForgetPromotion("e", 2));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class PolicyTests
         log.Apply(new Command.CloseSession(Id("a", 2), VacancyCause.CrashConfirmed, "gone"));
         Return(log, 3);
 
-        log.RefusalOf(new Command.Promote("e", 2, Id("a", 3)));
+        log.ApplyIgnored(new Command.Promote("e", 2, Id("a", 3)));
     }
 
     [Fact]
@@ -186,20 +186,20 @@ public sealed class PolicyTests
     [InlineData("1", "2", "b is in zone '2', the last leader was in '1'")]
     [InlineData("1", null, "b is in zone '(none)', the last leader was in '1'")]
     [InlineData(null, null, "b is in zone '(none)', the last leader was in '(none)'")]
-    public void Within_limits_a_change_stays_within_its_label(string? before, string? after, string? refusal)
+    public void Within_limits_a_change_stays_within_its_label(string? before, string? after, string? rejection)
     {
         var log = new StateBuilder();
         Open(log, "a", before);
         Open(log, "b", after);
         log.Lead("a").Under(Zoned).Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "gone"));
 
-        if (refusal is null)
+        if (rejection is null)
         {
             log.Lead("b");
         }
         else
         {
-            Refused(log, "b", refusal);
+            Refused(log, "b", rejection);
         }
     }
 
@@ -207,16 +207,16 @@ public sealed class PolicyTests
     public void An_operator_handover_approves_only_its_target()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h")));
-        Vacate(log).RefusalOf(new Command.Promote("e", 1, Id("c")));
+        Vacate(log).ApplyIgnored(new Command.Promote("e", 1, Id("c")));
         log.Lead("b");
-        Assert.Equal(OperatorOutcome.Done, log.Answer("h").Outcome);
+        Assert.Equal(OperatorOutcome.Done, log.ResultOf("h").Outcome);
     }
 
     [Fact]
     public void An_operator_handover_without_a_target_does_not_approve_the_old_leader()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "h")));
-        Vacate(log).RefusalOf(new Command.Promote("e", 1, Id("a")));
+        Vacate(log).ApplyIgnored(new Command.Promote("e", 1, Id("a")));
         log.Lead("c");
     }
 
@@ -241,7 +241,7 @@ public sealed class PolicyTests
         Vacate(log);
 
         Assert.Null(log.Election.HandOver);
-        Assert.Equal(OperatorOutcome.Done, log.Answer("r").Outcome);
+        Assert.Equal(OperatorOutcome.Done, log.ResultOf("r").Outcome);
         Refused(log, "b", "every change of leader needs approval");
     }
 
@@ -250,11 +250,11 @@ public sealed class PolicyTests
     {
         var log = ThreeCandidates().Under(Approved(2));
 
-        Assert.Equal("e is now operator-approved (2 approvals)", log.Answer("policy").Message);
+        Assert.Equal("e is now operator-approved (2 approvals)", log.ResultOf("policy").Message);
         Assert.Equal(("policy-set", "root", "from automatic to operator-approved (2 approvals)"), (log.State.Audit.Records[^1].Verb, log.State.Audit.Records[^1].Actor, log.State.Audit.Records[^1].Detail));
         Assert.Equal(Approved(2), Assert.Single(log.Events.OfType<ClusterEvent.PolicySet>()).Policy);
-        log.RefusalOf(new Command.ChangePolicy("none", Approved(), Operator("root", "k")));
-        Assert.Equal(OperatorOutcome.NotFound, log.Answer("k").Outcome);
+        log.ApplyIgnored(new Command.ChangePolicy("none", Approved(), Operator("root", "k")));
+        Assert.Equal(OperatorOutcome.NotFound, log.ResultOf("k").Outcome);
     }
 
     private static StateBuilder Vacate(StateBuilder log) => log.Apply(new Command.Vacate("e", log.Term(), VacancyCause.HandedOver, null, 0));
@@ -265,7 +265,7 @@ public sealed class PolicyTests
         log.Apply(new Command.OpenSession(Session("a", incarnation)), new Command.Register(Id("a", incarnation), [new Registration("e", 0, PromotionPolicy.Automatic)]));
 
     private static void Refused(StateBuilder log, string member, string reason) =>
-        Assert.Equal(reason, log.RefusalOf(new Command.Promote("e", log.Term(), Id(member))));
+        Assert.Equal(reason, log.ApplyIgnored(new Command.Promote("e", log.Term(), Id(member))));
 
     private static void Open(StateBuilder log, string member, string? zone)
     {

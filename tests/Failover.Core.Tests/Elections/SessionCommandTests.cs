@@ -20,7 +20,7 @@ public sealed class SessionCommandTests
     {
         var builder = new StateBuilder().Apply(new Command.OpenSession(Session("a", 3)));
 
-        Assert.Contains("not above 3", builder.RefusalOf(new Command.OpenSession(Session("a", incarnation))), StringComparison.Ordinal);
+        Assert.Contains("not above 3", builder.ApplyIgnored(new Command.OpenSession(Session("a", incarnation))), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public sealed class SessionCommandTests
             .Apply(new Command.OpenSession(Session("a")))
             .Apply(new Command.CloseSession(Id("a"), VacancyCause.Goodbye, "bye"));
 
-        builder.RefusalOf(new Command.OpenSession(Session("a")));
+        builder.ApplyIgnored(new Command.OpenSession(Session("a")));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class SessionCommandTests
     {
         var builder = ThreeCandidates().Lead("a");
 
-        builder.RefusalOf(new Command.CloseSession(Id("a", 2), VacancyCause.LeaseExpired, "late"));
+        builder.ApplyIgnored(new Command.CloseSession(Id("a", 2), VacancyCause.LeaseExpired, "late"));
         Assert.Equal(Id("a"), builder.State.Elections["e"].Leader);
     }
 
@@ -80,7 +80,7 @@ public sealed class SessionCommandTests
     {
         var builder = ThreeCandidates();
 
-        builder.RefusalOf(new Command.Register(Id("a", 2), [new Registration("new", 0, PromotionPolicy.Automatic)]));
+        builder.ApplyIgnored(new Command.Register(Id("a", 2), [new Registration("new", 0, PromotionPolicy.Automatic)]));
         Assert.DoesNotContain("new", builder.State.Elections.Keys);
     }
 
@@ -99,7 +99,7 @@ public sealed class SessionCommandTests
         var builder = ThreeCandidates().Apply(new Command.SetFitness(Id("a"), "disk"));
         Assert.Equal("disk", builder.State.SessionOf("a")?.Unfit);
 
-        builder.RefusalOf(new Command.SetFitness(Id("a", 2), null));
+        builder.ApplyIgnored(new Command.SetFitness(Id("a", 2), null));
         Assert.Equal("disk", builder.State.SessionOf("a")?.Unfit);
     }
 
@@ -118,7 +118,7 @@ public sealed class SessionCommandTests
     {
         var builder = ThreeCandidates();
 
-        builder.RefusalOf(new Command.Depose(Id("a", 5), "e", By("k")));
+        builder.ApplyIgnored(new Command.Depose(Id("a", 5), "e", By("k")));
         Assert.False(builder.State.Results["k"].Done);
     }
 }

@@ -10,7 +10,7 @@ public sealed class VacancyReportTests
         Assert.Null(VacancyReport.Of(LedByA(Approved()).State, LedByA(Approved()).Election));
 
     [Fact]
-    public void An_open_request_is_reported() => AssertReport(Asked(Approved()), "request 1 is awaiting approval", "approve e");
+    public void An_open_request_is_reported() => AssertReport(WithOpenRequest(Approved()), "request 1 is awaiting approval", "approve e");
 
     [Fact]
     public void A_pause_is_reported() =>
@@ -19,7 +19,7 @@ public sealed class VacancyReportTests
     [Fact]
     public void The_rejection_of_all_candidates_is_reported()
     {
-        var state = Asked(Approved())
+        var state = WithOpenRequest(Approved())
             .Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "r1")))
             .Open("c", "c")
             .Apply(new Command.RejectRequest("e", 2, 1, Operator("bob", "r2")));

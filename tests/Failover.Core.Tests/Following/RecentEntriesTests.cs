@@ -13,10 +13,10 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        var news = _recent.FindUpdate(new StateQuery(null, 0, 0));
+        var update = _recent.FindUpdate(new StateQuery(null, 0, 0));
 
-        Assert.Equal(3, CoreCodec.DecodeState(news.Snapshot!.Value.Span).Index);
-        Assert.Equal(("first", 3), (news.Origin, news.Index));
+        Assert.Equal(3, CoreCodec.DecodeState(update.Snapshot!.Value.Span).Index);
+        Assert.Equal(("first", 3), (update.Origin, update.Index));
     }
 
     [Fact]
@@ -24,10 +24,10 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        var news = _recent.FindUpdate(new StateQuery("first", 1, 0));
+        var update = _recent.FindUpdate(new StateQuery("first", 1, 0));
 
-        Assert.Null(news.Snapshot);
-        Assert.Equal([2L, 3], news.Entries.Select(entry => entry.Index));
+        Assert.Null(update.Snapshot);
+        Assert.Equal([2L, 3], update.Entries.Select(entry => entry.Index));
         Assert.True(_recent.FindUpdate(new StateQuery("first", 3, 0)).IsEmpty);
     }
 

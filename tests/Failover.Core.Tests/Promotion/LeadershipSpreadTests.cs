@@ -29,9 +29,9 @@ public sealed class LeadershipSpreadTests
     public void A_leadership_moves_through_an_intermediate_member()
     {
         // c can lead only f, which b leads; b then takes over what a cannot give to c.
-        LeadershipPlacement[] seats = [new("e1", "a", ["a", "b"]), new("e2", "a", ["a", "b"]), new("f", "b", ["b", "c"])];
+        LeadershipPlacement[] placements = [new("e1", "a", ["a", "b"]), new("e2", "a", ["a", "b"]), new("f", "b", ["b", "c"])];
 
-        var moves = LeadershipSpread.Plan(seats);
+        var moves = LeadershipSpread.Plan(placements);
 
         Assert.Equal([new LeadershipMove("e1", "a", "b"), new LeadershipMove("f", "b", "c")], moves.Select(
             move => move with { Election = move.Election == "e2" ? "e1" : move.Election }));
@@ -49,14 +49,14 @@ public sealed class LeadershipSpreadTests
         for (var round = 0; round < 2_000; round++)
         {
             var members = Members[..random.Next(1, Members.Length + 1)];
-            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 60)).Select(
+            LeadershipPlacement[] placements = [.. Enumerable.Range(0, random.Next(1, 60)).Select(
                 n => new LeadershipPlacement($"e{n}", members[Skewed(random, members.Length)], members))];
 
-            var moves = LeadershipSpread.Plan(seats);
+            var moves = LeadershipSpread.Plan(placements);
 
-            var (before, after) = (LoadsOf(seats, [], members), LoadsOf(seats, moves, members));
+            var (before, after) = (LoadsOf(placements, [], members), LoadsOf(placements, moves, members));
             Assert.InRange(after.Max() - after.Min(), 0, 1);
-            var (least, fuller) = Math.DivRem(seats.Length, members.Length);
+            var (least, fuller) = Math.DivRem(placements.Length, members.Length);
             var needed = before.OrderDescending().Select((load, place) => Math.Max(0, load - least - (place < fuller ? 1 : 0))).Sum();
             Assert.Equal(needed, moves.Count);
         }
@@ -70,12 +70,12 @@ public sealed class LeadershipSpreadTests
         for (var round = 0; round < 2_000; round++)
         {
             var members = Members[..random.Next(2, 5)];
-            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 7)).Select(n => Random(random, $"e{n}", members))];
+            LeadershipPlacement[] placements = [.. Enumerable.Range(0, random.Next(1, 7)).Select(n => Random(random, $"e{n}", members))];
 
-            var moves = LeadershipSpread.Plan(seats);
+            var moves = LeadershipSpread.Plan(placements);
 
-            Assert.All(moves, move => Assert.Contains(move.To, seats.Single(seat => seat.Election == move.Election).Holders));
-            Assert.Equal(Best(seats, members), (LoadsOf(seats, moves, members).Sum(load => load * load), moves.Count));
+            Assert.All(moves, move => Assert.Contains(move.To, placements.Single(item => item.Election == move.Election).Holders));
+            Assert.Equal(Best(placements, members), (LoadsOf(placements, moves, members).Sum(load => load * load), moves.Count));
         }
     }
 
@@ -97,9 +97,9 @@ public sealed class LeadershipSpreadTests
         return new LeadershipPlacement(election, members[Skewed(random, members.Length)], holders);
     }
 
-    private static int[] LoadsOf(LeadershipPlacement[] seats, IReadOnlyList<LeadershipMove> moves, string[] members)
+    private static int[] LoadsOf(LeadershipPlacement[] placements, IReadOnlyList<LeadershipMove> moves, string[] members)
     {
-        var now = seats.ToDictionary(seat => seat.Election, seat => seat.Leader);
+        var now = placements.ToDictionary(placement => placement.Election, placement => placement.Leader);
         foreach (var move in moves)
         {
             Assert.Equal(now[move.Election], move.From);
@@ -110,7 +110,7 @@ public sealed class LeadershipSpreadTests
     }
 
     /// <summary>Tries every assignment.</summary>
-    private static (int Squares, int Moves) Best(LeadershipPlacement[] seats, string[] members)
+    private static (int Squares, int Moves) Best(LeadershipPlacement[] placements, string[] members)
     {
         var best = (int.MaxValue, 0);
         Try(0, new int[members.Length], 0);
@@ -118,18 +118,18 @@ public sealed class LeadershipSpreadTests
 
         void Try(int index, int[] loads, int moves)
         {
-            if (index == seats.Length)
+            if (index == placements.Length)
             {
                 var found = (loads.Sum(load => load * load), moves);
                 best = found.CompareTo(best) < 0 ? found : best;
                 return;
             }
 
-            var seat = seats[index];
-            foreach (var holder in seat.Holders.DefaultIfEmpty(seat.Leader))
+            var placement = placements[index];
+            foreach (var holder in placement.Holders.DefaultIfEmpty(placement.Leader))
             {
                 loads[Array.IndexOf(members, holder)]++;
-                Try(index + 1, loads, moves + (holder == seat.Leader ? 0 : 1));
+                Try(index + 1, loads, moves + (holder == placement.Leader ? 0 : 1));
                 loads[Array.IndexOf(members, holder)]--;
             }
         }

@@ -28,7 +28,7 @@ public sealed class PromotionRulesTests
     [Fact]
     public void A_timed_out_request_also_promotes_its_candidate_under_a_custom_policy()
     {
-        var log = Asked(Own with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote });
+        var log = WithOpenRequest(Own with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         log.Apply(new Command.TimeOutRequest("e", 1, log.Election.PolicyRevision));
 
         Assert.Equal(new PromotionDecision.Promote(Id("b")), Decide(log));
@@ -44,7 +44,7 @@ public sealed class PromotionRulesTests
     [Fact]
     public void A_rejection_proposes_the_next_candidate_until_none_is_left()
     {
-        var log = Asked(Approved()).Apply(new Command.RejectRequest("e", 1, 1, Operator("ann", "k")));
+        var log = WithOpenRequest(Approved()).Apply(new Command.RejectRequest("e", 1, 1, Operator("ann", "k")));
         Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.RequestApproval>(Decide(log)).Session);
 
         log.Open("c", "b", "c").Apply(new Command.RejectRequest("e", 2, 1, Operator("ann", "l")));

@@ -87,7 +87,7 @@ internal sealed class ScenarioVerbs(World world)
                 Process(arguments[0]).FailListener();
                 break;
             default:
-                Ask(verb, arguments);
+                SendCommand(verb, arguments);
                 break;
         }
     }
@@ -96,7 +96,7 @@ internal sealed class ScenarioVerbs(World world)
     /// Operator commands go through the first running process. The last argument is the key; the first argument of a decision is the
     /// operator.
     /// </summary>
-    private void Ask(string verb, string[] arguments)
+    private void SendCommand(string verb, string[] arguments)
     {
         var by = new OperatorNote("ann", "maintenance", arguments[^1]);
         var election = Newest().Elections.GetValueOrDefault(Election);

@@ -38,14 +38,14 @@ public sealed class ChannelTests
     {
         var member = MemberHarness.Leased();
         member.Receive(new SessionMessage.EvaluatePolicy(7, "own", new PromotionContext("e", 1, StateBuilder.EvidenceOf("b"), [])));
-        var asked = Assert.Single(member.Outputs().OfType<SessionOutput.EvaluatePolicy>());
-        member.Session.PolicyEvaluated(asked.Channel, 7, PromotionVerdict.Promote("b"));
+        var requested = Assert.Single(member.Outputs().OfType<SessionOutput.EvaluatePolicy>());
+        member.Session.PolicyEvaluated(requested.Channel, 7, PromotionVerdict.Promote("b"));
         Assert.Equal(new SessionMessage.PolicyVerdict(7, PromotionVerdictKind.Promote, "b", null), Assert.Single(member.Sent<SessionMessage.PolicyVerdict>()));
 
         member.Clear();
         member.Session.ChannelClosed(1, member.Now);
         member.Connect(channel: 2);
-        member.Session.PolicyEvaluated(asked.Channel, 7, PromotionVerdict.Promote("b"));
+        member.Session.PolicyEvaluated(requested.Channel, 7, PromotionVerdict.Promote("b"));
         Assert.Empty(member.Sent<SessionMessage.PolicyVerdict>());
     }
 

@@ -39,7 +39,7 @@ public sealed class LeaseTests
         var number = member.LastRenewal;
         member.At(1_950).Receive(new SessionMessage.Confirmed(number));
 
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         Assert.Empty(member.Outputs().OfType<SessionOutput.ExtendLease>());
         Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.LeadershipEnded>()).Term);
         Assert.Equal(2, member.Session.Id.Incarnation);
@@ -87,11 +87,11 @@ public sealed class LeaseTests
     public void Rule5_a_member_acts_only_in_the_term_that_the_log_gives_it()
     {
         var member = MemberHarness.Leased();
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
 
         member.Apply(new Command.Promote("e", 0, member.Session.Id));
-        Assert.True(member.Acts());
-        Assert.False(member.Acts(term: 2));
+        Assert.True(member.IsActing());
+        Assert.False(member.IsActing(term: 2));
     }
 
     [Fact]
@@ -99,8 +99,8 @@ public sealed class LeaseTests
     {
         var member = MemberHarness.Leading();
 
-        Assert.True(member.At(1_899).Acts());
-        Assert.False(member.At(1_900).Acts());
+        Assert.True(member.At(1_899).IsActing());
+        Assert.False(member.At(1_900).IsActing());
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class LeaseTests
         var member = MemberHarness.Leading();
         member.Session.Abandon("the listener failed", member.Now);
 
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         var outputs = member.Outputs().ToList();
         Assert.True(outputs.FindIndex(output => output is SessionOutput.LeadershipEnded) < outputs.FindIndex(output => output is SessionOutput.EndLease));
     }
@@ -144,7 +144,7 @@ public sealed class LeaseTests
         var member = MemberHarness.Leading();
         member.Apply(new Command.Depose(member.Session.Id, "e", StateBuilder.By("k")));
 
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         Assert.Single(member.Outputs().OfType<SessionOutput.LeadershipEnded>());
     }
 
@@ -191,7 +191,7 @@ public sealed class LeaseTests
         member.Log.Apply(new Command.CloseSession(member.Session.Id, VacancyCause.LeaseExpired, "late"));
         member.Session.Applied(member.Log.State, null, member.Now);
 
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         Assert.Single(member.Outputs().OfType<SessionOutput.EndLease>());
     }
 

@@ -11,7 +11,7 @@ public sealed class ReleaseTests
         member.Receive(Release);
 
         Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.RequestRelease>()).Term);
-        Assert.True(member.Acts());
+        Assert.True(member.IsActing());
         Assert.Empty(member.Sent<SessionMessage.Released>());
     }
 
@@ -28,7 +28,7 @@ public sealed class ReleaseTests
 
         member.Clear();
         member.Session.Applied(member.Log.State, null, member.Now);
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         Assert.Empty(member.Outputs().OfType<SessionOutput.LeadershipBegan>());
     }
 
@@ -163,7 +163,7 @@ public sealed class ReleaseTests
     {
         var member = MemberHarness.Leading(endsWithServices: true);
         member.Apply(new Command.Depose(member.Session.Id, "e", StateBuilder.By("k")));
-        Assert.False(member.Acts());
+        Assert.False(member.IsActing());
         Assert.Empty(member.Sent<SessionMessage.Hello>());
 
         member.Session.ChannelClosed(1, member.Now);

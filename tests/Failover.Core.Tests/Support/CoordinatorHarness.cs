@@ -70,7 +70,7 @@ internal sealed class CoordinatorHarness
         harness.Become(missed);
         foreach (var member in Members)
         {
-            harness.Greet(member);
+            harness.SendHello(member);
         }
 
         for (var round = 0; round < 2; round++)
@@ -96,7 +96,7 @@ internal sealed class CoordinatorHarness
 
     public void Become(TimeSpan missed = default) => Coordinator.StartCoordinating(RaftTerm, Log.State, Now, Now - missed);
 
-    public void Greet(
+    public void SendHello(
         string member, long incarnation = 1, Guid? process = null, int? channel = null, bool hasPolicies = true, int maxFormat = DataFormat.Latest)
     {
         var session = StateBuilder.Session(member, incarnation) with { EndPoint = null, Process = process ?? StateBuilder.ProcessOf(member, incarnation) };
@@ -110,7 +110,7 @@ internal sealed class CoordinatorHarness
     public void Renew(string member, string? unfit = null, bool leaving = false, bool urgent = false)
     {
         SendRenewal(member, unfit, leaving, urgent);
-        PassBarriers();
+        CompleteReadIndexRounds();
     }
 
     /// <summary>Sends a renewal without confirming it, and returns its sequence number.</summary>
@@ -123,7 +123,7 @@ internal sealed class CoordinatorHarness
     }
 
     /// <summary>Completes all pending ReadIndex rounds.</summary>
-    public void PassBarriers(bool succeeded = true)
+    public void CompleteReadIndexRounds(bool succeeded = true)
     {
         while (Take<CoordinatorOutput.RaftRoundTrip>() is { } barrier)
         {
@@ -148,7 +148,7 @@ internal sealed class CoordinatorHarness
     }
 
     /// <summary>Sends a command through a member, commits the resulting entries, and returns the result.</summary>
-    public OperatorResult Ask(OperatorCommand command, string through = "b")
+    public OperatorResult Execute(OperatorCommand command, string through = "b")
     {
         Clear();
         Receive(through, new SessionMessage.CommandRequest(command));
@@ -159,30 +159,30 @@ internal sealed class CoordinatorHarness
     /// <summary>Crashes a member's process, confirms the crash, and delivers the other members' probe results.</summary>
     public void Crash(string member)
     {
-        Lose(member);
-        Answer(refused: true);
+        LoseConnections(member);
+        CompleteProbe(refused: true);
         CommitAll();
-        See(member, Reachability.Refuses);
+        ReportProbes(member, Reachability.Refuses);
     }
 
     /// <summary>Closes all connections to the process of a member's session.</summary>
-    public void Lose(string member)
+    public void LoseConnections(string member)
     {
         Coordinator.Disconnected(ChannelOf(member), Now);
-        EndIdle(member);
+        CloseIdleConnection(member);
     }
 
     /// <summary>Closes the idle connection to the process of a member's session.</summary>
-    public void EndIdle(string member)
+    public void CloseIdleConnection(string member)
     {
         var session = Log.State.SessionOf(member)!;
         Coordinator.WatchEnded(new ProcessAddress(member, session.Process, session.EndPoint!), Now);
     }
 
     /// <summary>Reports this result from every member that received a request to probe the member.</summary>
-    public void See(string member, Reachability address)
+    public void ReportProbes(string member, Reachability address)
     {
-        foreach (var other in Members.Where(other => SentTo<SessionMessage.Probe>(other).Any(look => look.Member == member)).ToArray())
+        foreach (var other in Members.Where(other => SentTo<SessionMessage.Probe>(other).Any(probe => probe.Member == member)).ToArray())
         {
             _outputs.RemoveAll(output => output is CoordinatorOutput.Send { Message: SessionMessage.Probe } send && send.Channel == ChannelOf(other));
             Receive(other, new SessionMessage.ProbeResult(member, address, 12));
@@ -207,7 +207,7 @@ internal sealed class CoordinatorHarness
     }
 
     /// <summary>Completes the next probe.</summary>
-    public CoordinatorOutput.Probe Answer(bool refused, Guid? process = null)
+    public CoordinatorOutput.Probe CompleteProbe(bool refused, Guid? process = null)
     {
         var probe = Take<CoordinatorOutput.Probe>() ?? throw new InvalidOperationException("Nothing is being probed.");
         Coordinator.Probed(

@@ -75,7 +75,7 @@ internal sealed class CoreCluster
     public void ReelectCoordinator() =>
         _coordinator.StartCoordinating(++_raftTerm, CoreCodec.DecodeState(CoreCodec.Encode(Log.State)), _now);
 
-    public void Ask(OperatorCommand command)
+    public void Execute(OperatorCommand command)
     {
         this[Voter].Submit(command);
         Run(1);
@@ -157,8 +157,8 @@ internal sealed class CoreCluster
             case SessionOutput.LeadershipEnded ended:
                 node.Held.Remove(ended.Election);
                 break;
-            case SessionOutput.Probe look:
-                node.Session.Probed(look.Member, Reachability.Refuses, null);
+            case SessionOutput.Probe request:
+                node.Session.Probed(request.Member, Reachability.Refuses, null);
                 break;
             case SessionOutput.RegistrationRejected rejected:
                 Rejections.Add((node.Settings.Member, rejected.Reason));

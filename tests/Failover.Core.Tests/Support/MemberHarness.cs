@@ -100,5 +100,5 @@ internal sealed class MemberHarness
     public IEnumerable<T> Sent<T>()
         where T : SessionMessage => Outputs().OfType<SessionOutput.Send>().Select(send => send.Message).OfType<T>();
 
-    public bool Acts(long term = 1) => Session.ActsIn("e", term, Now);
+    public bool IsActing(long term = 1) => Session.ActsIn("e", term, Now);
 }

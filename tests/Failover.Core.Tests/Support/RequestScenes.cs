@@ -12,22 +12,22 @@ internal static class RequestScenes
     public static CoordinatorHarness Crashed(PromotionPolicy policy, bool seen = true)
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(policy));
-        coordinator.Lose("a");
-        coordinator.Answer(refused: true);
+        coordinator.LoseConnections("a");
+        coordinator.CompleteProbe(refused: true);
         coordinator.CommitAll();
         if (seen)
         {
-            coordinator.See("a", Reachability.Refuses);
+            coordinator.ReportProbes("a", Reachability.Refuses);
         }
 
         return coordinator;
     }
 
     /// <summary>Restarts a as a candidate.</summary>
-    public static void ComeBack(CoordinatorHarness coordinator)
+    public static void RestartOldLeader(CoordinatorHarness coordinator)
     {
-        coordinator.Greet("a", 2);
-        coordinator.Answer(refused: false, ProcessOf("a", 2));
+        coordinator.SendHello("a", 2);
+        coordinator.CompleteProbe(refused: false, ProcessOf("a", 2));
         coordinator.CommitAll();
         coordinator.Receive("a", new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();

@@ -31,7 +31,7 @@ internal sealed class StateBuilder
         LedByA(policy).Apply(new Command.CloseSession(Id("a"), cause, "gone"));
 
     /// <summary>A vacancy with an open request for b; c is also eligible.</summary>
-    public static StateBuilder Asked(PromotionPolicy policy, VacancyCause cause = VacancyCause.CrashConfirmed) => Vacant(policy, cause).Open("b", "b", "c");
+    public static StateBuilder WithOpenRequest(PromotionPolicy policy, VacancyCause cause = VacancyCause.CrashConfirmed) => Vacant(policy, cause).Open("b", "b", "c");
 
     public static PromotionPolicy Approved(int approvals = 1) => new() { Name = PromotionPolicy.OperatorApprovedName, Approvals = approvals };
 
@@ -95,20 +95,20 @@ internal sealed class StateBuilder
         Apply(new Command.ApproveRequest("e", Request.Number, revision ?? Request.Revision, Id(candidate), force, Operator(actor, key ?? $"{actor} approves {candidate}")));
 
     /// <summary>The result of the command with this key.</summary>
-    public OperatorResult Answer(string key) => State.Results[key];
+    public OperatorResult ResultOf(string key) => State.Results[key];
 
     public long Term(string election = "e") => State.Elections[election].Term;
 
     /// <summary>Why the last entry's only command changed nothing.</summary>
-    public string Refusal() => Assert.Single(Events.OfType<ClusterEvent.CommandIgnored>()).Reason;
+    public string IgnoredReason() => Assert.Single(Events.OfType<ClusterEvent.CommandIgnored>()).Reason;
 
     /// <summary>Applies a command that must have no effect other than a result or an audit record.</summary>
-    public string RefusalOf(Command command)
+    public string ApplyIgnored(Command command)
     {
         var before = State;
         Apply(command);
         Assert.Equal(before.Members, State.Members);
         Assert.Equal(before.Elections, State.Elections);
-        return Refusal();
+        return IgnoredReason();
     }
 }

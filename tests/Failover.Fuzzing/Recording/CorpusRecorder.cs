@@ -73,7 +73,7 @@ internal static class CorpusRecorder
 
     private static IEnumerable<string> Read(RecordedConnection connection)
     {
-        var (requests, responses) = (connection.Requests.ToArray(), connection.Answers.ToArray());
+        var (requests, responses) = (connection.Requests.ToArray(), connection.Responses.ToArray());
         return requests.Length > WireHeader.Size && responses.Length > WireHeader.Size
             && (StreamKind)requests[WireHeader.Size] == StreamKind.Session
             ? new[] { requests, responses }.SelectMany(bytes => Frames(bytes[HandshakeLength(bytes)..])).Select(Encoding.UTF8.GetString)

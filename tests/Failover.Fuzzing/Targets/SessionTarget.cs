@@ -63,7 +63,7 @@ internal sealed partial class SessionTarget : FuzzTarget
         if (random.Next(4) == 0)
         {
             _now += random.Next(400);
-            _coordinator.At(_now).PassBarriers();
+            _coordinator.At(_now).CompleteReadIndexRounds();
             _coordinator.Coordinator.Tick(_coordinator.Now);
             CommitAll();
             _member.At(_now).Session.Tick(_member.Now);

@@ -7,7 +7,7 @@ public sealed class BalanceTests
 {
     private static readonly string[] Elections = ["e1", "e2", "e3", "e4", "e5", "e6"];
     private const string Approved = "approved";
-    private const int MostTries = 100;
+    private const int MaxAttempts = 100;
 
     private static readonly OperatorNote By = new("ann", "n is back", "balance", "cookie");
 
@@ -49,7 +49,7 @@ public sealed class BalanceTests
         var tries = 0;
         while (!IsEven(operations))
         {
-            Assert.True(tries < MostTries, "The leaderships are not spread evenly.");
+            Assert.True(tries < MaxAttempts, "The leaderships are not spread evenly.");
             var report = await operations.BalanceAsync(By with { Key = $"balance {++tries}" }, cancellationToken: Cancelled);
             Assert.Equal([Approved], Assert.Single(report.LeftOut, left => left.Elections.Contains(Approved)).Elections);
             made.AddRange(report.Moves.Where(move => move.Outcome == OperatorOutcome.Done));

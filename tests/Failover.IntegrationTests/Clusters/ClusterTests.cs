@@ -14,7 +14,7 @@ public sealed class ClusterTests : IAsyncLifetime
     /// <summary>Unique in this process, because the test inspects its traces.</summary>
     private const string Election = "traced";
 
-    private readonly WorkIntervals _acts = new();
+    private readonly WorkIntervals _work = new();
     private readonly CrashWatch _crashes = new();
     private readonly TestCluster _cluster;
 
@@ -25,7 +25,7 @@ public sealed class ClusterTests : IAsyncLifetime
             failover =>
             {
                 _crashes.AddTo(failover);
-                failover.Services.AddSingleton(_acts);
+                failover.Services.AddSingleton(_work);
                 failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             TolerantTimings.Apply);
@@ -35,13 +35,13 @@ public sealed class ClusterTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await _cluster.StartAsync();
-        await _cluster.WaitUntilAsync(() => _acts.HaveBegun, () => "nobody acts");
+        await _cluster.WaitUntilAsync(() => _work.HaveBegun, () => "nobody acts");
     }
 
     public async ValueTask DisposeAsync()
     {
         await _cluster.DisposeAsync();
-        _acts.AssertOneLeader();
+        _work.AssertOneLeader();
     }
 
     [Fact]
@@ -95,15 +95,15 @@ public sealed class ClusterTests : IAsyncLifetime
         Directory.Move(directory + "-backup", directory);
 
         // The rollback is detected during startup or soon after.
-        var foundOut = await Record.ExceptionAsync(() => _cluster.StartAsync(member));
-        if (foundOut is null)
+        var detection = await Record.ExceptionAsync(() => _cluster.StartAsync(member));
+        if (detection is null)
         {
             var lifetime = _cluster[member].Host.Services.GetRequiredService<IHostApplicationLifetime>();
             await _cluster.WaitUntilAsync(() => lifetime.ApplicationStopping.IsCancellationRequested, () => $"{member} takes part");
             await _cluster.CrashAsync(member);
         }
 
-        Assert.True(foundOut is null or DataDirectoryException, $"{foundOut}");
+        Assert.True(detection is null or DataDirectoryException, $"{detection}");
         var error = await Assert.ThrowsAsync<DataDirectoryException>(() => _cluster.StartAsync(member));
         Assert.Contains("was rolled back", error.Message, StringComparison.Ordinal);
 
@@ -118,10 +118,10 @@ public sealed class ClusterTests : IAsyncLifetime
         await _cluster.WaitForLeaderAsync(Election);
 
         await _cluster.WaitUntilAsync(
-            () => _cluster.Names.All(member => _cluster.Names.Where(other => other != member).All(other => Remembered(other, member) == Promised(member))),
-            () => string.Join("; ", _cluster.Names.Select(member => $"{member} promised {Promised(member)}, remembered as {string.Join(", ", _cluster.Names.Select(other => Remembered(other, member)))}")));
+            () => _cluster.Names.All(member => _cluster.Names.Where(other => other != member).All(other => Remembered(other, member) == Persisted(member))),
+            () => string.Join("; ", _cluster.Names.Select(member => $"{member} promised {Persisted(member)}, remembered as {string.Join(", ", _cluster.Names.Select(other => Remembered(other, member)))}")));
 
-        long Promised(string member) => Read(member, "member")?["Marks"]?.AsArray() is [.., { } newest] ? (long)newest["Number"]! : -1;
+        long Persisted(string member) => Read(member, "member")?["Marks"]?.AsArray() is [.., { } newest] ? (long)newest["Number"]! : -1;
 
         long Remembered(string by, string member) => (long?)Read(by, "peers")?[member]?["Number"] ?? 0;
 
@@ -202,10 +202,10 @@ public sealed class ClusterTests : IAsyncLifetime
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
 
-        var refusal = await Assert.ThrowsAsync<FailoverException>(
+        var rejection = await Assert.ThrowsAsync<FailoverException>(
             () => leader.Election(Election).HandOverAsync("n9", TestContext.Current.CancellationToken));
 
-        Assert.Contains($"n9 cannot lead {Election}: it is not a candidate", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains($"n9 cannot lead {Election}: it is not a candidate", rejection.Message, StringComparison.Ordinal);
         Assert.True(leader.Election(Election).IsLeader);
     }
 

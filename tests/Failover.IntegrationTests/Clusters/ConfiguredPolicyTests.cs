@@ -33,9 +33,9 @@ public sealed class ConfiguredPolicyTests
         await cluster.StartAsync("n3");
         await cluster.WaitUntilAsync(() => log.Of(PolicyDiffers).Any(), () => "n3 does not say that its policy differs");
 
-        var said = Assert.Single(log.Of(PolicyDiffers));
-        Assert.Contains("configured with the policy operator-approved, but the cluster uses automatic", said, StringComparison.Ordinal);
-        Assert.Contains("Waiting for n1, n2", said, StringComparison.Ordinal);
+        var message = Assert.Single(log.Of(PolicyDiffers));
+        Assert.Contains("configured with the policy operator-approved, but the cluster uses automatic", message, StringComparison.Ordinal);
+        Assert.Contains("Waiting for n1, n2", message, StringComparison.Ordinal);
         ElectionStatus Election() => cluster["n3"].Operations().Status.Elections.Single();
         Assert.Equal((PromotionPolicy.AutomaticName, 1), (Election().Policy.Name, Election().PolicyRevision));
         Assert.Equal((PromotionPolicy.OperatorApprovedName, "n1 n2"), (Election().ConfiguredPolicy?.Name, string.Join(' ', Election().ConfiguredOtherwise)));

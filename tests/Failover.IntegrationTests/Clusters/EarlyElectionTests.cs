@@ -8,7 +8,7 @@ namespace Failover.IntegrationTests.Clusters;
 public sealed class EarlyElectionTests
 {
     private const string Election = "work";
-    private const int StandingEarly = 4009;
+    private const int EarlyCampaign = 4009;
 
     [Theory]
     [InlineData(true)]
@@ -37,6 +37,6 @@ public sealed class EarlyElectionTests
         await (crashes ? cluster.CrashAsync(coordinator) : cluster.StopAsync(coordinator));
         await cluster.AllKnowCoordinatorAsync(name => name != coordinator);
 
-        Assert.Contains(events.Of(StandingEarly), text => text.StartsWith($"Coordinator {coordinator} of Raft term ", StringComparison.Ordinal));
+        Assert.Contains(events.Of(EarlyCampaign), text => text.StartsWith($"Coordinator {coordinator} of Raft term ", StringComparison.Ordinal));
     }
 }

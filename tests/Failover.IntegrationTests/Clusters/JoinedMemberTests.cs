@@ -29,11 +29,11 @@ public sealed class JoinedMemberTests : IDisposable
             if (options.Join.Count == 0)
             {
                 var host = IPEndPoint.Parse(options.Members[options.Member!]).Address.ToString();
-                Certify(options, new[] { "failover://failover/n1", "n2", host }[number]);
+                ConfigureTls(options, new[] { "failover://failover/n1", "n2", host }[number]);
                 return;
             }
 
-            Certify(options, "failover://failover/~joined");
+            ConfigureTls(options, "failover://failover/~joined");
             options.Elections[Election] = new ElectionOptions { Priority = 1 };
             var voter = options.Join[number];
             options.Join.Clear();
@@ -67,20 +67,20 @@ public sealed class JoinedMemberTests : IDisposable
         "it is joining as 'n1', which is the name of a voter",
         "'n1' is the name of a voter: give this process a different name")]
     public async Task A_member_without_a_certificate_or_with_the_name_of_another_is_rejected(
-        bool isCertified, string name, string reason, string told)
+        bool isCertified, string name, string reason, string reported)
     {
         await using var cluster = await StartAsync(options =>
         {
             if (options.Join.Count == 0)
             {
-                Certify(options, $"failover://failover/{options.Member}");
+                ConfigureTls(options, $"failover://failover/{options.Member}");
                 return;
             }
 
             options.Member = name;
             if (isCertified)
             {
-                Certify(options, "failover://failover/~joined");
+                ConfigureTls(options, "failover://failover/~joined");
             }
         });
         await cluster.JoinAsync(Joined);
@@ -89,7 +89,8 @@ public sealed class JoinedMemberTests : IDisposable
             () => _log.Of(ConnectionRefused).Any(text => text.Contains(reason, StringComparison.Ordinal)), () => "it is not refused");
         var operations = cluster[Joined].Operations();
         await cluster.WaitUntilAsync(
-            () => operations.Status.Outage?.Contains(told, StringComparison.Ordinal) == true, () => $"it says: {operations.Status.Outage}");
+            () => operations.Status.Outage?.Contains(reported, StringComparison.Ordinal) == true,
+            () => $"it says: {operations.Status.Outage}");
     }
 
     /// <summary>The voters run without the application, and know neither its election nor its policy.</summary>
@@ -151,7 +152,7 @@ public sealed class JoinedMemberTests : IDisposable
             PromotionVerdict.Promote(context.Evidence.Candidates.Where(candidate => candidate.Rank is not null).Max(candidate => candidate.Member)));
     }
 
-    private void Certify(FailoverOptions options, string name)
+    private void ConfigureTls(FailoverOptions options, string name)
     {
         var certificate = _authority.Issue(name);
         options.Tls.UseCertificates(() => certificate, () => new X509Certificate2Collection(_authority.Root));

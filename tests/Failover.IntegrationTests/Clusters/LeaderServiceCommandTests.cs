@@ -11,13 +11,13 @@ public sealed class LeaderServiceCommandTests
     [Fact]
     public async Task A_handover_of_its_own_leadership_returns_at_once_and_completes_when_the_service_ends()
     {
-        var answer = new TaskCompletionSource<OperatorResult>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var result = new TaskCompletionSource<OperatorResult>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var cluster = new TestCluster(
             3,
             failover =>
             {
-                failover.Services.AddSingleton(answer);
-                failover.AddElection(Election).AddLeaderService<Restless>(Election);
+                failover.Services.AddSingleton(result);
+                failover.AddElection(Election).AddLeaderService<HandOverOnce>(Election);
             },
             options =>
             {
@@ -26,17 +26,17 @@ public sealed class LeaderServiceCommandTests
             });
         await cluster.StartAsync();
 
-        var first = await answer.Task.WaitAsync(cluster.Patience, TestContext.Current.CancellationToken);
+        var first = await result.Task.WaitAsync(cluster.Patience, TestContext.Current.CancellationToken);
 
         Assert.Equal(OperatorOutcome.Unknown, first.Outcome);
         Assert.Contains("let ExecuteAsync return", first.Message, StringComparison.Ordinal);
         var next = await cluster.WaitForLeaderAsync(Election, afterTerm: 1);
-        var repeated = await Restless.HandOverAsync(next.Operations());
+        var repeated = await HandOverOnce.HandOverAsync(next.Operations());
         Assert.Equal(OperatorOutcome.Done, repeated.Outcome);
     }
 
     /// <summary>Hands over the first leadership as soon as another member is eligible, and awaits the result.</summary>
-    private sealed class Restless(IFailoverOperations operations, TaskCompletionSource<OperatorResult> answer) : LeaderService
+    private sealed class HandOverOnce(IFailoverOperations operations, TaskCompletionSource<OperatorResult> result) : LeaderService
     {
         public static Task<OperatorResult> HandOverAsync(IFailoverOperations operations) => operations.ExecuteAsync(
             new OperatorCommand.HandOverLeadership(Election, null, new OperatorNote("service", "tired", "the-key")), CancellationToken.None);
@@ -50,7 +50,7 @@ public sealed class LeaderServiceCommandTests
                     await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, lost);
                 }
 
-                answer.TrySetResult(await HandOverAsync(operations));
+                result.TrySetResult(await HandOverAsync(operations));
                 return;
             }
 

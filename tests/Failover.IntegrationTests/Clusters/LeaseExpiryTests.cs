@@ -8,14 +8,14 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
 {
     private const string Election = "work";
 
-    private readonly WorkIntervals _acts = new();
+    private readonly WorkIntervals _work = new();
     private readonly TestCluster _cluster;
 
     public LeaseExpiryTests()
     {
         _cluster = new TestCluster(3, failover =>
         {
-            failover.Services.AddSingleton(_acts);
+            failover.Services.AddSingleton(_work);
             failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
         });
     }
@@ -24,13 +24,13 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await _cluster.StartAsync();
-        await _cluster.WaitUntilAsync(() => _acts.HaveBegun, () => "nobody acts");
+        await _cluster.WaitUntilAsync(() => _work.HaveBegun, () => "nobody acts");
     }
 
     public async ValueTask DisposeAsync()
     {
         await _cluster.DisposeAsync();
-        _acts.AssertOneLeader();
+        _work.AssertOneLeader();
     }
 
     [Fact]

@@ -78,7 +78,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         await _cluster.WaitForCandidatesAsync(Election);
         await _cluster.StartAsync("n4");
         await _cluster.WaitForCandidatesAsync(Election);
-        await RefusedAsync(by => new OperatorCommand.ReplaceMember("n3", "n4", by), "n3 is alive");
+        await AssertRejectedAsync(by => new OperatorCommand.ReplaceMember("n3", "n4", by), "n3 is alive");
         await _cluster.CrashAsync("n3");
         await DoAsync(by => new OperatorCommand.ReplaceMember("n3", "n4", by));
         await SeesAsync("n1", "n2", "n4");
@@ -93,12 +93,12 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
-        await RefusedAsync(by => new OperatorCommand.AddMember("n4", by), "no process called 'n4' has joined");
-        await RefusedAsync(by => new OperatorCommand.RemoveMember("n9", by), "'n9' has no vote");
-        await RefusedAsync(by => new OperatorCommand.AddMember("n1", by), "n1 has a vote already");
+        await AssertRejectedAsync(by => new OperatorCommand.AddMember("n4", by), "no process called 'n4' has joined");
+        await AssertRejectedAsync(by => new OperatorCommand.RemoveMember("n9", by), "'n9' has no vote");
+        await AssertRejectedAsync(by => new OperatorCommand.AddMember("n1", by), "n1 has a vote already");
 
         await _cluster.CrashAsync("n3");
-        await RefusedAsync(by => new OperatorCommand.RemoveMember("n2", by), "n1, n3 would vote, and n3 is not connected");
+        await AssertRejectedAsync(by => new OperatorCommand.RemoveMember("n2", by), "n1, n3 would vote, and n3 is not connected");
         await SeesAsync("n1", "n2", "n3");
     }
 
@@ -201,7 +201,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         Assert.True(result.Done, result.Message);
     }
 
-    private async Task RefusedAsync(Func<OperatorNote, OperatorCommand> command, string why)
+    private async Task AssertRejectedAsync(Func<OperatorNote, OperatorCommand> command, string why)
     {
         var result = await ExecuteAsync(command);
         Assert.False(result.Done, result.Message);

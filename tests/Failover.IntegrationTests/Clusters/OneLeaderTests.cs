@@ -18,16 +18,16 @@ public sealed class OneLeaderTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_leader_whose_address_points_elsewhere_is_not_replaced_before_its_lease_expires(bool forEverybody)
+    public async Task A_leader_whose_address_points_elsewhere_is_not_replaced_before_its_lease_expires(bool forAllMembers)
     {
-        var (acts, addresses) = (new WorkIntervals(), new FakeDns());
+        var (work, addresses) = (new WorkIntervals(), new FakeDns());
         TestCluster? cluster = null;
         cluster = new TestCluster(
             5,
             failover =>
             {
                 addresses.Serve(failover.Services, () => cluster!.Network);
-                failover.Services.AddSingleton(acts);
+                failover.Services.AddSingleton(work);
                 failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             options =>
@@ -54,7 +54,7 @@ public sealed class OneLeaderTests
             // Members that lead nothing become the coordinator in name order.
             var held = leader.Election(Election).Leadership!;
             var others = cluster.Names.Where(name => name != coordinator && name != leader.Name).ToArray();
-            foreach (var other in forEverybody ? others : others[..1])
+            foreach (var other in forAllMembers ? others : others[..1])
             {
                 addresses.Move(leader.Name, asSeenBy: other);
             }
@@ -73,19 +73,19 @@ public sealed class OneLeaderTests
             }
         }
 
-        acts.AssertOneLeader();
+        work.AssertOneLeader();
     }
 
     /// <summary>A rolling restart raises the lease duration. The first member with the new duration leads and is partitioned.</summary>
     [Fact]
     public async Task A_leader_with_a_longer_lease_than_its_coordinator_is_waited_for()
     {
-        var acts = new WorkIntervals();
+        var work = new WorkIntervals();
         await using (var cluster = new TestCluster(
             3,
             failover =>
             {
-                failover.Services.AddSingleton(acts);
+                failover.Services.AddSingleton(work);
                 failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             options => options.LeaseDuration = TimeSpan.FromSeconds(options.Member == "n3" ? 10 : 4)))
@@ -102,7 +102,7 @@ public sealed class OneLeaderTests
             await cluster.WaitForLeaderAsync(Election, cluster["n3"].Election(Election).Current.Term);
         }
 
-        acts.AssertOneLeader();
+        work.AssertOneLeader();
     }
 
     [Fact]

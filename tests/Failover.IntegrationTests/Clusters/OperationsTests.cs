@@ -40,7 +40,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     /// <summary>The member that has applied the most.</summary>
-    private TestMember Foremost => _cluster.Running.MaxBy(member => member.Operations().Status.Index)!;
+    private TestMember MostUpToDate => _cluster.Running.MaxBy(member => member.Operations().Status.Index)!;
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
@@ -77,7 +77,7 @@ public sealed class OperationsTests : IAsyncLifetime
         await _cluster.StartAsync(coordinator.Name);
         var back = await ReturnedAsync(coordinator.Name);
         request = await RequestAsync(open => IsSettled(open) && open.Evidence.Candidates.Any(candidate => candidate.Session == back));
-        Assert.Null(StatusOf(Foremost).Leader);
+        Assert.Null(StatusOf(MostUpToDate).Leader);
 
         var other = coordinator.Name;
         var result = await DoAsync(new OperatorCommand.Approve(Election, request.Number, request.Revision, other, false, By("ann")));
@@ -97,7 +97,7 @@ public sealed class OperationsTests : IAsyncLifetime
         await DoneAsync(new OperatorCommand.Approve(Election, request.Number, request.Revision, null, false, By("ann")));
         var again = await DoAsync(new OperatorCommand.Approve(Election, request.Number, request.Revision, null, false, By("ann")));
         Assert.Equal(OperatorOutcome.Conflict, again.Outcome);
-        Assert.Null(StatusOf(Foremost).Leader);
+        Assert.Null(StatusOf(MostUpToDate).Leader);
 
         await DoneAsync(new OperatorCommand.Approve(Election, request.Number, request.Revision, null, false, By("bob")));
         await _cluster.WaitForLeaderAsync(Election, 1);
@@ -253,7 +253,7 @@ public sealed class OperationsTests : IAsyncLifetime
         await _cluster.StartAsync();
         var again = await RequestAsync(open => open.Evidence.Candidates.Count(candidate => candidate.Rank is not null) == 3);
         Assert.Equal(request.Number, again.Number);
-        Assert.Null(StatusOf(Foremost).Leader);
+        Assert.Null(StatusOf(MostUpToDate).Leader);
         await DoneAsync(new OperatorCommand.Approve(Election, again.Number, again.Revision, null, false, By("ann")));
         await DoneAsync(new OperatorCommand.Approve(Election, again.Number, again.Revision, null, false, By("bob")));
         await _cluster.WaitForLeaderAsync(Election, 1);
@@ -319,7 +319,7 @@ public sealed class OperationsTests : IAsyncLifetime
     {
         PromotionRequest? open = null;
         await _cluster.WaitUntilAsync(
-            () => (open = StatusOf(Foremost).Request) is not null && isAsExpected(open),
+            () => (open = StatusOf(MostUpToDate).Request) is not null && isAsExpected(open),
             () => $"the open request is {open}");
         return open!;
     }

@@ -35,9 +35,9 @@ public sealed class RestartTests
 
         await cluster.StartAsync(restarted);
         await cluster.WaitUntilAsync(() => cluster[restarted].Election(Election).Current.Term == 11, () => "the restarted member does not know who leads");
-        var told = listeners.Last().Told;
-        await cluster.WaitUntilAsync(() => !told.IsEmpty, () => "nothing was told");
-        Assert.All(told, snapshot => Assert.Equal(11, snapshot.Term));
+        var reported = listeners.Last().Received;
+        await cluster.WaitUntilAsync(() => !reported.IsEmpty, () => "nothing was told");
+        Assert.All(reported, snapshot => Assert.Equal(11, snapshot.Term));
     }
 
     [Fact]
@@ -66,13 +66,13 @@ public sealed class RestartTests
 
         timings = null; // The default lease keeps the following wait short.
         await cluster.StartAsync(early);
-        var told = listeners.Last().Told;
+        var reported = listeners.Last().Received;
         await Task.Delay(new FailoverOptions().LeaseDuration * 1.5, TimeProvider.System, TestContext.Current.CancellationToken);
         await Task.WhenAll(others.Select(cluster.StartAsync));
 
         await cluster.WaitForLeaderAsync(Election, 2);
-        await cluster.WaitUntilAsync(() => told.Any(snapshot => snapshot.Term > 2), () => "nothing new was told");
-        Assert.DoesNotContain(told, snapshot => snapshot.Term < 2);
+        await cluster.WaitUntilAsync(() => reported.Any(snapshot => snapshot.Term > 2), () => "nothing new was told");
+        Assert.DoesNotContain(reported, snapshot => snapshot.Term < 2);
     }
 
     /// <summary>One instance for each run of a member.</summary>
@@ -80,11 +80,11 @@ public sealed class RestartTests
     {
         public Listener(ConcurrentQueue<Listener> all) => all.Enqueue(this);
 
-        public ConcurrentQueue<ElectionSnapshot> Told { get; } = new();
+        public ConcurrentQueue<ElectionSnapshot> Received { get; } = new();
 
         public Task OnLeaderChangedAsync(ElectionSnapshot snapshot, CancellationToken cancellationToken)
         {
-            Told.Enqueue(snapshot);
+            Received.Enqueue(snapshot);
             return Task.CompletedTask;
         }
     }

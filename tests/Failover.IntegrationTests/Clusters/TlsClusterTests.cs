@@ -21,7 +21,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     private readonly TestAuthority _authority = new();
     private readonly ConcurrentDictionary<string, X509Certificate2> _certificates = new();
     private readonly CommandLoad.Counter _load = new();
-    private readonly WorkIntervals _acts = new();
+    private readonly WorkIntervals _work = new();
     private readonly CrashWatch _crashes = new();
     private X509Certificate2[] _trusted = [];
     private TlsMode? _mode = TlsMode.Required;
@@ -54,12 +54,12 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
             }
         }
 
-        _acts.AssertOneLeader();
+        _work.AssertOneLeader();
         var history = StatusOf(cluster).Elections.Single(election => election.Name == Election).History;
         Assert.DoesNotContain(
             history, term => term.Cause is VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired or VacancyCause.SessionReplaced);
-        output.WriteLine($"{history.Count} terms, {_load.Done} commands, at most {_acts.MaxGap.TotalMilliseconds:F0} ms without a leader");
-        Assert.InRange(_acts.MaxGap, TimeSpan.Zero, MaxGap);
+        output.WriteLine($"{history.Count} terms, {_load.Done} commands, at most {_work.MaxGap.TotalMilliseconds:F0} ms without a leader");
+        Assert.InRange(_work.MaxGap, TimeSpan.Zero, MaxGap);
     }
 
     /// <summary>First trust both CAs, then replace the certificates one by one, then trust only the new CA.</summary>
@@ -77,7 +77,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         _certificates[followers[0]] = Issue(next, followers[0]);
         await RefreshAsync(cluster);
         await cluster.StopAsync(followers[0]);
-        await RestartAsync(cluster, followers[0]); // It dials, and is dialled, with certificates of both authorities.
+        await RestartAsync(cluster, followers[0]); // Connects in both directions, with certificates of both CAs.
 
         foreach (var follower in followers[1..])
         {
@@ -118,7 +118,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     {
         _crashes.AddTo(failover);
         failover.AddElection(Election).AddElection(CommandLoad.Election).AddLeaderService<WorkRecorder>(Election);
-        failover.Services.AddSingleton(_acts).AddSingleton(_load).AddHostedService<CommandLoad>();
+        failover.Services.AddSingleton(_work).AddSingleton(_load).AddHostedService<CommandLoad>();
     }
 
     private void Configure(FailoverOptions options)

@@ -41,7 +41,7 @@ public sealed class UntrustedNetworkTests(ITestOutputHelper output)
         await WaitForCommandsAsync(cluster.Members);
         Assert.Same(leadership, leader.Election(Election).Leadership);
         Assert.True(leadership!.IsHeld);
-        var seen = string.Concat(cluster.Connections.Select(connection => TextOf(connection.Requests) + TextOf(connection.Answers)));
+        var seen = string.Concat(cluster.Connections.Select(connection => TextOf(connection.Requests) + TextOf(connection.Responses)));
         Assert.InRange(seen.Length, 10_000, int.MaxValue);
         Assert.Equal(!hasCertificates, seen.Contains(Election, StringComparison.Ordinal));
     }

@@ -65,11 +65,11 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
         {
             using var body = JsonContent.Create(
                 new JsonObject { ["request"] = request.Number, ["revision"] = request.Revision, ["candidate"] = candidate });
-            using var answer = await client.PostAsync(
+            using var response = await client.PostAsync(
                 new Uri($"/failover/elections/{TaskDispatchOptions.Election}/approve", UriKind.Relative), body, Cancelled);
-            if (answer.StatusCode is not (HttpStatusCode.PreconditionFailed or HttpStatusCode.Conflict))
+            if (response.StatusCode is not (HttpStatusCode.PreconditionFailed or HttpStatusCode.Conflict))
             {
-                Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(Cancelled));
+                Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancelled));
                 return;
             }
 
@@ -100,15 +100,15 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     }
 
     /// <summary>Waits until a member reports an open request that matches the condition.</summary>
-    private async Task<PromotionRequest> RequestAsync(string asked, Func<PromotionRequest, bool> isAsExpected)
+    private async Task<PromotionRequest> RequestAsync(string queried, Func<PromotionRequest, bool> isAsExpected)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
-        patience.CancelAfter(Eventually.Limit);
-        while (await timer.WaitForNextTickAsync(patience.Token))
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
+        timeout.CancelAfter(Eventually.Limit);
+        while (await timer.WaitForNextTickAsync(timeout.Token))
         {
-            var requests = await TryAsync(() => _cluster.Http(asked).GetFromJsonAsync(
-                "/failover/requests", FailoverJson.Default.IReadOnlyListPromotionRequest, patience.Token));
+            var requests = await TryAsync(() => _cluster.Http(queried).GetFromJsonAsync(
+                "/failover/requests", FailoverJson.Default.IReadOnlyListPromotionRequest, timeout.Token));
             if (requests is [var request] && isAsExpected(request))
             {
                 return request;
@@ -119,12 +119,12 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     }
 
     /// <summary>A member that is starting or has just been killed does not respond.</summary>
-    private static async Task<T?> TryAsync<T>(Func<Task<T>> ask)
+    private static async Task<T?> TryAsync<T>(Func<Task<T>> query)
         where T : class?
     {
         try
         {
-            return await ask();
+            return await query();
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException && !Cancelled.IsCancellationRequested)
         {

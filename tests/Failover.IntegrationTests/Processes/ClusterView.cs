@@ -11,10 +11,10 @@ internal static class ClusterView
 
     /// <summary>Waits until each queried member reports sessions for exactly these members.</summary>
     public static async Task SeesAsync(
-        this HttpClient client, DispatchCluster cluster, IEnumerable<string> asked, IEnumerable<string> members)
+        this HttpClient client, DispatchCluster cluster, IEnumerable<string> queried, IEnumerable<string> members)
     {
         var expected = members.Order(StringComparer.Ordinal).ToArray();
-        foreach (var member in asked)
+        foreach (var member in queried)
         {
             string[] seen = [];
             var began = TimeProvider.System.GetTimestamp();

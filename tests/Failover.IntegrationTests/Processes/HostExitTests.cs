@@ -64,9 +64,9 @@ public sealed class HostExitTests : IDisposable
 
     private static async Task AwaitAsync(ChannelReader<string> lines, string text)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(Eventually.Limit);
-        while (!(await lines.ReadAsync(patience.Token)).Contains(text, StringComparison.Ordinal))
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        timeout.CancelAfter(Eventually.Limit);
+        while (!(await lines.ReadAsync(timeout.Token)).Contains(text, StringComparison.Ordinal))
         {
         }
     }

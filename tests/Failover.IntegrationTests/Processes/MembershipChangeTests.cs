@@ -107,15 +107,15 @@ public sealed class MembershipChangeTests : IAsyncDisposable
                 HttpMethod.Post, new Uri(_cluster.HttpAddress("n1"), $"failover/members/{member}/{verb}"));
             request.Content = JsonContent.Create(body);
             request.Headers.Add("Idempotency-Key", key);
-            using var answer = await _http.SendAsync(request, Cancelled);
-            if (answer.IsSuccessStatusCode)
+            using var response = await _http.SendAsync(request, Cancelled);
+            if (response.IsSuccessStatusCode)
             {
                 return;
             }
 
-            var text = await answer.Content.ReadAsStringAsync(Cancelled);
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < HangTimeout, $"{verb} {member}: {answer.StatusCode} {text}");
-            if (answer.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Conflict or HttpStatusCode.PreconditionFailed)
+            var text = await response.Content.ReadAsStringAsync(Cancelled);
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < HangTimeout, $"{verb} {member}: {response.StatusCode} {text}");
+            if (response.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Conflict or HttpStatusCode.PreconditionFailed)
             {
                 key = $"change-{++_changes}";
             }

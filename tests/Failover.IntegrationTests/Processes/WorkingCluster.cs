@@ -14,7 +14,7 @@ namespace Failover.IntegrationTests.Processes;
 [UnsupportedOSPlatform("windows")]
 public sealed class WorkingCluster : IAsyncDisposable
 {
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly TaskFeed _feed;
     private bool _isStarted;
@@ -57,7 +57,7 @@ public sealed class WorkingCluster : IAsyncDisposable
         {
             while (!await HasJoinedAsync(name))
             {
-                await Task.Delay(Glance, TimeProvider.System, TestContext.Current.CancellationToken);
+                await Task.Delay(PollInterval, TimeProvider.System, TestContext.Current.CancellationToken);
             }
         }
 
@@ -66,9 +66,9 @@ public sealed class WorkingCluster : IAsyncDisposable
     }
 
     /// <summary>Checks the guarantees against the whole history so far.</summary>
-    public async Task CheckAsync(TimeSpan patience)
+    public async Task CheckAsync(TimeSpan timeout)
     {
-        var verdict = await _feed.FinishAsync(patience);
+        var verdict = await _feed.FinishAsync(timeout);
         var (acknowledged, before) = (verdict.Acknowledged, _before?.Acknowledged ?? 0);
         _before = verdict;
         Members.Records.Read();

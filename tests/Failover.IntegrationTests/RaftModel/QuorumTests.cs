@@ -51,7 +51,7 @@ public sealed class QuorumTests
             Assert.True(leader.RaftTerm > deposed.RaftTerm);
             Assert.Equal(before, cluster.View(deposed.Name).Contents);
 
-            Array.ForEach(others, other => cluster.Mend(other, deposed.Name));
+            Array.ForEach(others, other => cluster.Heal(other, deposed.Name));
             var isCommitted = cluster.View(leader.Name).Contents.Contains(entry);
             await cluster.UntilAppliedAsync(cluster.Members, [.. before, .. isCommitted ? [entry] : Array.Empty<string>(), $"c{attempt}"]);
             if (isCommitted)

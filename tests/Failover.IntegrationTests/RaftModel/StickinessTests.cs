@@ -32,7 +32,7 @@ public sealed class StickinessTests
         await stable.UntilAsync(() => cluster.View(other).Coordinator is null, "it has lost a pre-vote");
         await stable.CommitAsync("b");
         note($"its Raft term is as it was: {cluster.HardStateOf(other).RaftTerm == stable.RaftTerm}; it has b: {Has(cluster, other, "b")}");
-        cluster.Mend(stable.Leader, other);
+        cluster.Heal(stable.Leader, other);
     });
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class StickinessTests
         await stable.UntilAppliedAsync(other);
         await stable.ConfirmAsync();
         note($"confirmed by two; it has b: {Has(cluster, other, "b")}");
-        cluster.Mend(other, stable.Leader);
+        cluster.Heal(other, stable.Leader);
     });
 
     [Fact]
@@ -54,8 +54,8 @@ public sealed class StickinessTests
         await stable.UntilAsync(() => cluster.View(other).Coordinator is null, "it has lost a pre-vote");
         await stable.CommitAsync("b");
         note($"its Raft term is as it was: {cluster.HardStateOf(other).RaftTerm == stable.RaftTerm}; it has b: {Has(cluster, other, "b")}");
-        cluster.Mend(stable.Leader, other);
-        cluster.Mend(other, stable.Leader);
+        cluster.Heal(stable.Leader, other);
+        cluster.Heal(other, stable.Leader);
     });
 
     private static bool Has(IRaftCluster cluster, string member, string entry) => cluster.View(member).Contents[^1] == entry;

@@ -4,14 +4,14 @@ using System.Diagnostics;
 namespace Failover.IntegrationTests;
 
 /// <summary>A leader service that records when it acted, on one clock for all members of the process.</summary>
-public sealed class WorkRecorder(WorkIntervals acts) : LeaderService
+public sealed class WorkRecorder(WorkIntervals work) : LeaderService
 {
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(2));
         while (leadership.IsHeld)
         {
-            acts.Note(leadership);
+            work.Note(leadership);
             if (lost.IsCancellationRequested)
             {
                 return;
@@ -25,10 +25,10 @@ public sealed class WorkRecorder(WorkIntervals acts) : LeaderService
 /// <summary>The intervals in which each leader acted. Shared by all members of a test.</summary>
 public sealed class WorkIntervals
 {
-    private readonly ConcurrentQueue<(long Term, long At)> _acts = new();
+    private readonly ConcurrentQueue<(long Term, long At)> _work = new();
 
     /// <summary>Whether any leader has acted yet.</summary>
-    public bool HaveBegun => !_acts.IsEmpty;
+    public bool HaveBegun => !_work.IsEmpty;
 
     /// <summary>
     /// Records that a leadership was held. The timestamp is taken before the check, so the leadership was held at that time.
@@ -38,7 +38,7 @@ public sealed class WorkIntervals
         var at = Stopwatch.GetTimestamp();
         if (leadership.IsHeld)
         {
-            _acts.Enqueue((leadership.Term, at));
+            _work.Enqueue((leadership.Term, at));
         }
     }
 
@@ -47,7 +47,7 @@ public sealed class WorkIntervals
     {
         get
         {
-            var terms = _acts.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();
+            var terms = _work.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();
             return terms.Zip(terms.Skip(1))
                 .Select(pair => Stopwatch.GetElapsedTime(pair.First.Max(act => act.At), pair.Second.Min(act => act.At)))
                 .DefaultIfEmpty()
@@ -58,7 +58,7 @@ public sealed class WorkIntervals
     /// <summary>Asserts one leader at a time and rising terms: all work of a term precedes all work of the next.</summary>
     public void AssertOneLeader()
     {
-        var terms = _acts.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();
+        var terms = _work.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();
         Assert.NotEmpty(terms);
         foreach (var (earlier, later) in terms.Zip(terms.Skip(1)))
         {

@@ -6,26 +6,26 @@ namespace Failover.Tests.Administration;
 /// <summary>Which member sends which alert, and when.</summary>
 public sealed class AlertWatchTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan AlertDelay = TimeSpan.FromSeconds(30);
 
-    private readonly AlertWatch _watch = new(Patience);
+    private readonly AlertWatch _watch = new(AlertDelay);
 
     [Fact]
     public void The_coordinator_reports_a_lasting_vacancy_once()
     {
-        Assert.Empty(Look(0, coordinator: "n1"));
-        Assert.Empty(Look(29, coordinator: "n1"));
-        var told = Assert.Single(Look(30, coordinator: "n1"));
-        Assert.Equal("shop/orders-after-term-4-1000", told.Id);
-        Assert.Empty(Look(31, coordinator: "n1"));
+        Assert.Empty(Evaluate(0, coordinator: "n1"));
+        Assert.Empty(Evaluate(29, coordinator: "n1"));
+        var reported = Assert.Single(Evaluate(30, coordinator: "n1"));
+        Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
+        Assert.Empty(Evaluate(31, coordinator: "n1"));
 
         // The receiver is also notified of the new leader and the resolved alerts. The next vacancy is a new event.
-        var over = Assert.Single(Look(32, coordinator: "n1", leader: "n2"));
+        var over = Assert.Single(Evaluate(32, coordinator: "n1", leader: "n2"));
         Assert.Equal((Alert.LeadsAgain, "n2 leads orders again, in term 4."), (over.Event, over.Text));
-        Assert.Equal([told.Id], over.Ends);
-        Assert.Empty(Look(32.5, coordinator: "n1", leader: "n2"));
-        Assert.Empty(Look(33, coordinator: "n1"));
-        Assert.Single(Look(63, coordinator: "n1"));
+        Assert.Equal([reported.Id], over.Ends);
+        Assert.Empty(Evaluate(32.5, coordinator: "n1", leader: "n2"));
+        Assert.Empty(Evaluate(33, coordinator: "n1"));
+        Assert.Single(Evaluate(63, coordinator: "n1"));
     }
 
     [Fact]
@@ -46,45 +46,45 @@ public sealed class AlertWatchTests
         var alert = Assert.Single(_watch.Evaluate(status, TimeSpan.Zero, "The cluster was recovered."));
 
         Assert.Equal((Alert.HistoryAbandoned, "The cluster was recovered."), (alert.Event, alert.Text));
-        Assert.Empty(_watch.Evaluate(status, 10 * Patience, "The cluster was recovered."));
+        Assert.Empty(_watch.Evaluate(status, 10 * AlertDelay, "The cluster was recovered."));
     }
 
     [Fact]
     public void The_next_coordinator_sends_an_alert_that_its_predecessor_had_no_time_to_send()
     {
-        Assert.Empty(Look(0, coordinator: "n2"));
-        Assert.Empty(Look(35, coordinator: "n2"));
-        Assert.Single(Look(40, coordinator: "n1"));
+        Assert.Empty(Evaluate(0, coordinator: "n2"));
+        Assert.Empty(Evaluate(35, coordinator: "n2"));
+        Assert.Single(Evaluate(40, coordinator: "n1"));
     }
 
     [Fact]
     public void The_next_coordinator_does_not_repeat_an_alert_that_its_predecessor_had_time_to_send()
     {
-        Assert.Empty(Look(0, coordinator: "n2"));
-        Assert.Empty(Look(30 + AlertWatch.Window.TotalSeconds, coordinator: "n2"));
-        Assert.Empty(Look(200, coordinator: "n1"));
+        Assert.Empty(Evaluate(0, coordinator: "n2"));
+        Assert.Empty(Evaluate(30 + AlertWatch.Window.TotalSeconds, coordinator: "n2"));
+        Assert.Empty(Evaluate(200, coordinator: "n1"));
     }
 
     [Fact]
     public void An_alert_that_was_never_sent_is_not_resolved()
     {
-        Assert.Empty(Look(0, coordinator: "n1"));
-        Assert.Empty(Look(29, coordinator: "n1", leader: "n2"));
+        Assert.Empty(Evaluate(0, coordinator: "n1"));
+        Assert.Empty(Evaluate(29, coordinator: "n1", leader: "n2"));
     }
 
     [Fact]
     public void Only_the_coordinator_reports_a_new_leader()
     {
-        Assert.Empty(Look(0, coordinator: "n2"));
-        Assert.Empty(Look(31, coordinator: "n2"));
-        Assert.Empty(Look(32, coordinator: "n2", leader: "n2"));
+        Assert.Empty(Evaluate(0, coordinator: "n2"));
+        Assert.Empty(Evaluate(31, coordinator: "n2"));
+        Assert.Empty(Evaluate(32, coordinator: "n2", leader: "n2"));
     }
 
     [Fact]
     public void The_alert_of_a_removed_election_is_resolved()
     {
-        Assert.Empty(Look(0, coordinator: "n1"));
-        var sent = Assert.Single(Look(30, coordinator: "n1"));
+        Assert.Empty(Evaluate(0, coordinator: "n1"));
+        var sent = Assert.Single(Evaluate(30, coordinator: "n1"));
         var status = new ClusterStatus
         {
             ClusterId = "shop",
@@ -105,23 +105,23 @@ public sealed class AlertWatchTests
     [Fact]
     public void Without_a_majority_a_member_reports_only_its_own_outage()
     {
-        Assert.Empty(Look(0, coordinator: "n1"));
-        Assert.Single(Look(30, coordinator: "n1"));
-        Assert.Empty(Look(40, coordinator: null, hasSession: false));
-        var told = Assert.Single(Look(70, coordinator: null, hasSession: false));
-        Assert.Equal("shop/no-majority-after-7", told.Id);
+        Assert.Empty(Evaluate(0, coordinator: "n1"));
+        Assert.Single(Evaluate(30, coordinator: "n1"));
+        Assert.Empty(Evaluate(40, coordinator: null, hasSession: false));
+        var reported = Assert.Single(Evaluate(70, coordinator: null, hasSession: false));
+        Assert.Equal("shop/no-majority-after-7", reported.Id);
 
         // The vacancy is the same as before.
-        var over = Assert.Single(Look(80, coordinator: "n2"));
+        var over = Assert.Single(Evaluate(80, coordinator: "n2"));
         Assert.Equal(Alert.MajorityAgain, over.Event);
-        Assert.Equal([told.Id], over.Ends);
+        Assert.Equal([reported.Id], over.Ends);
 
         // A second outage is a new event, so a receiver that deduplicates must not drop it.
-        Assert.Empty(Look(90, coordinator: null, hasSession: false, index: 9));
-        Assert.Equal("shop/no-majority-after-9", Assert.Single(Look(120, coordinator: null, hasSession: false, index: 9)).Id);
+        Assert.Empty(Evaluate(90, coordinator: null, hasSession: false, index: 9));
+        Assert.Equal("shop/no-majority-after-9", Assert.Single(Evaluate(120, coordinator: null, hasSession: false, index: 9)).Id);
     }
 
-    private IReadOnlyList<Alert> Look(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Evaluate(
+    private IReadOnlyList<Alert> Evaluate(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Evaluate(
         new ClusterStatus
         {
             ClusterId = "shop",

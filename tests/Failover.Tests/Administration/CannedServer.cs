@@ -13,14 +13,14 @@ internal sealed class CannedServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly Channel<string> _received = Channel.CreateUnbounded<string>();
-    private readonly Queue<string> _answers;
+    private readonly Queue<string> _responses;
     private readonly X509Certificate2? _certificate;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task _serving;
 
-    public CannedServer(X509Certificate2? certificate, params string[] answers)
+    public CannedServer(X509Certificate2? certificate, params string[] responses)
     {
-        _answers = new Queue<string>(answers);
+        _responses = new Queue<string>(responses);
         _certificate = certificate;
         _listener.Start();
         _serving = ServeAsync();
@@ -48,7 +48,7 @@ internal sealed class CannedServer : IAsyncDisposable
             while (true)
             {
                 using var client = await _listener.AcceptTcpClientAsync(_stopping.Token);
-                await AnswerAsync(client);
+                await RespondAsync(client);
             }
         }
         catch (OperationCanceledException)
@@ -57,7 +57,7 @@ internal sealed class CannedServer : IAsyncDisposable
         }
     }
 
-    private async Task AnswerAsync(TcpClient client)
+    private async Task RespondAsync(TcpClient client)
     {
         try
         {
@@ -73,7 +73,7 @@ internal sealed class CannedServer : IAsyncDisposable
             _received.Writer.TryWrite(request);
             if (request.Length > 0)
             {
-                await stream.WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {_answers.Dequeue()}"));
+                await stream.WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {_responses.Dequeue()}"));
             }
         }
         catch (Exception error) when (error is IOException or System.Security.Authentication.AuthenticationException)

@@ -10,20 +10,20 @@ public sealed class PartitionSetAlertTests
     [Fact]
     public void A_set_raises_one_alert_that_resolves_when_all_partitions_have_a_leader()
     {
-        Assert.Empty(Look(0, "n1", null, null, null));
-        var alert = Assert.Single(Look(30, "n1", null, null, null));
+        Assert.Empty(Evaluate(0, "n1", null, null, null));
+        var alert = Assert.Single(Evaluate(30, "n1", null, null, null));
         Assert.Equal((Alert.NobodyLeads, "orders"), (alert.Event, alert.Election));
         Assert.StartsWith("orders: 1 of 4 led; n1 1. ", alert.Text, StringComparison.Ordinal);
 
-        Assert.Empty(Look(31, "n1", "n2", null, null));
-        Assert.Empty(Look(90, null, "n2", "n2", null));
+        Assert.Empty(Evaluate(31, "n1", "n2", null, null));
+        Assert.Empty(Evaluate(90, null, "n2", "n2", null));
 
-        var resolution = Assert.Single(Look(91, "n1", "n2", "n2", "n1"));
+        var resolution = Assert.Single(Evaluate(91, "n1", "n2", "n2", "n1"));
         Assert.Equal((Alert.LeadsAgain, "orders: 4 of 4 led; n1 2, n2 2."), (resolution.Event, resolution.Text));
         Assert.Equal([alert.Id], resolution.Ends);
     }
 
-    private IReadOnlyList<Alert> Look(int seconds, params string?[] leaders)
+    private IReadOnlyList<Alert> Evaluate(int seconds, params string?[] leaders)
     {
         var set = new PartitionSet("orders", leaders.Length);
         ElectionStatus[] elections =

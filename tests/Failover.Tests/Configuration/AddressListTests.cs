@@ -35,7 +35,7 @@ public sealed class AddressListTests
     [InlineData("Join", ",")]
     [InlineData("Join", null)]
     public void An_empty_Join_is_rejected(string key, string? value) =>
-        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Refuse((key, value))), StringComparison.Ordinal);
+        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Errors((key, value))), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("[]")]
@@ -48,12 +48,12 @@ public sealed class AddressListTests
         services.AddFailover(new ConfigurationBuilder().AddJsonStream(stream).Build());
         using var provider = services.BuildServiceProvider();
 
-        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Refusal(provider)), StringComparison.Ordinal);
+        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Errors(provider)), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Other_lists_accept_a_single_value_as_well() => Assert.Contains(
-        "Tls:JoiningMembers = 'n 5'", Assert.Single(OptionsTester.Refuse(("Tls:JoiningMembers", "n4,n 5"))), StringComparison.Ordinal);
+        "Tls:JoiningMembers = 'n 5'", Assert.Single(OptionsTester.Errors(("Tls:JoiningMembers", "n4,n 5"))), StringComparison.Ordinal);
 
     [Fact]
     public void An_empty_list_is_harmless_if_the_other_one_is_set()
@@ -85,5 +85,5 @@ public sealed class AddressListTests
     [InlineData("ListenAddress", "7101", "use '*:7101'")]
     [InlineData("ListenAddress", "+:7101", "use '*:7101'")]
     public void Other_forms_are_rejected_with_the_cause(string key, string value, string cause) =>
-        Assert.Contains(cause, OptionsTester.Refuse((key, value)).First(), StringComparison.Ordinal);
+        Assert.Contains(cause, OptionsTester.Errors((key, value)).First(), StringComparison.Ordinal);
 }

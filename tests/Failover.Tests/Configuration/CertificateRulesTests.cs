@@ -46,7 +46,7 @@ public sealed class CertificateRulesTests : IDisposable
         string certificate, string key, string authority, string? password, string problem) =>
         Assert.Equal(
             [$"Failover:{problem.Replace("{0}", _folder.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],
-            OptionsTester.Refuse([.. Settings(certificate, key, authority), ("Tls:Password", password)]));
+            OptionsTester.Errors([.. Settings(certificate, key, authority), ("Tls:Password", password)]));
 
     [Theory]
     [InlineData("empty", "the file is empty")]
@@ -62,7 +62,7 @@ public sealed class CertificateRulesTests : IDisposable
         AssertReported("Authority", Settings("n1.crt", "n1.key", file));
 
         void AssertReported(string setting, (string, string?)[] settings) =>
-            Assert.Matches($"^Failover:Tls:{setting} = '.*{file}': .*{cause}", Assert.Single(OptionsTester.Refuse(settings)));
+            Assert.Matches($"^Failover:Tls:{setting} = '.*{file}': .*{cause}", Assert.Single(OptionsTester.Errors(settings)));
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public sealed class CertificateRulesTests : IDisposable
     [Fact]
     public void A_certificate_for_a_shared_host_is_rejected_with_the_reason() => Assert.EndsWith(
         "must be for n1 or failover://failover/n1, because a host that several members share identifies none of them.",
-        Assert.Single(OptionsTester.Refuse(SettingsFor("localhost", "n1=localhost:7101,n2=localhost:7102"))),
+        Assert.Single(OptionsTester.Errors(SettingsFor("localhost", "n1=localhost:7101,n2=localhost:7102"))),
         StringComparison.Ordinal);
 
     private (string Key, string? Value)[] SettingsFor(string host, string members)

@@ -26,7 +26,7 @@ public sealed class ConfigurationReaderTests
     [InlineData("Elections:orders", "on", "is a section and cannot have a single value. Set the keys below it.")]
     [InlineData("Member:Name", "n1", "Failover:Member = (not set): must be a single value, not a section.")]
     public void Invalid_keys_and_values_are_reported(string key, string value, string message) =>
-        Assert.EndsWith(message, Assert.Single(OptionsTester.Refuse((key, value))), StringComparison.Ordinal);
+        Assert.EndsWith(message, Assert.Single(OptionsTester.Errors((key, value))), StringComparison.Ordinal);
 
     [Fact]
     public void Valid_settings_are_bound_despite_invalid_ones() => Assert.Equal(
@@ -34,7 +34,7 @@ public sealed class ConfigurationReaderTests
             "Failover:RenewalInterval = '5': is not a duration: a plain number would mean 5 days. Use hh:mm:ss.fff, for example 00:00:02.500.",
             "Failover:ConfirmTimeout = 0 ms: must be from 1 ms to 00:05:00.",
         ],
-        OptionsTester.Refuse(("RenewalInterval", "5"), ("ConfirmTimeout", "00:00:00")));
+        OptionsTester.Errors(("RenewalInterval", "5"), ("ConfirmTimeout", "00:00:00")));
 
     /// <summary>00:02 is two minutes, but its author may mean two seconds.</summary>
     [Fact]
@@ -54,7 +54,7 @@ public sealed class ConfigurationReaderTests
             "Failover:ConfirmTimeout = 00:30:00: must be from 1 ms to 00:05:00.",
             "Failover:ConfirmTimeout = '00:30' is read as 00:30:00. Specify all three parts, hh:mm:ss, if you mean 00:00:30.",
         ],
-        OptionsTester.Refuse(("ConfirmTimeout", "00:30")));
+        OptionsTester.Errors(("ConfirmTimeout", "00:30")));
 
     [Theory]
     [InlineData("CrashDetection", " leaseexpiryonly ")]

@@ -86,7 +86,7 @@ public sealed class DerivedTimingTests
 
         Assert.EndsWith(
             "Raise it to 613 ms, or remove the other timings, which are then derived from the lease.",
-            Assert.Single(OptionsTester.Refuse(("LeaseDuration", "00:00:00.5"), upper)),
+            Assert.Single(OptionsTester.Errors(("LeaseDuration", "00:00:00.5"), upper)),
             StringComparison.Ordinal);
         Assert.Equal(Ms(613), OptionsTester.Accept(("LeaseDuration", "00:00:00.613"), upper).Timing.Lease);
     }

@@ -48,7 +48,7 @@ public sealed class JoinTests
     [InlineData("Tls:Certificate", "x.crt", "Failover:Tls:Authority = (not set): is missing")]
     [InlineData("ListenAddress", "*:7101", "Failover:ListenAddress ('*:7101') is reached over a network")]
     public void A_setting_that_conflicts_with_Join_is_reported_with_the_fix(string key, string value, string problem) =>
-        Assert.Contains(problem, Assert.Single(OptionsTester.Refuse(("Join:0", "127.0.0.1:7101"), (key, value))), StringComparison.Ordinal);
+        Assert.Contains(problem, Assert.Single(OptionsTester.Errors(("Join:0", "127.0.0.1:7101"), (key, value))), StringComparison.Ordinal);
 
     [Theory]
     [InlineData("web-7f9c", "^web-7f9c-12-[0-9a-f]{8}$")]

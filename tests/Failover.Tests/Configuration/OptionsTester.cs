@@ -16,17 +16,17 @@ internal static class OptionsTester
         Provide(Section(configuration)).GetRequiredService<DriverSettings>();
 
     /// <summary>Returns the validation errors, of which there must be at least one.</summary>
-    public static IEnumerable<string> Refuse(params (string Key, string? Value)[] configuration) =>
-        Refusal(Provide(Section(configuration)));
+    public static IEnumerable<string> Errors(params (string Key, string? Value)[] configuration) =>
+        Errors(Provide(Section(configuration)));
 
-    public static IEnumerable<string> Refuse(Action<FailoverOptions> configure)
+    public static IEnumerable<string> Errors(Action<FailoverOptions> configure)
     {
         var services = new ServiceCollection();
         services.AddFailover(configure);
-        return Refusal(services.BuildServiceProvider());
+        return Errors(services.BuildServiceProvider());
     }
 
-    public static IEnumerable<string> Refusal(IServiceProvider provider) =>
+    public static IEnumerable<string> Errors(IServiceProvider provider) =>
         Assert.Throws<OptionsValidationException>(() => provider.GetRequiredService<IOptions<FailoverOptions>>().Value).Failures;
 
     public static IConfigurationSection Section(params (string Key, string? Value)[] configuration) => new ConfigurationBuilder()

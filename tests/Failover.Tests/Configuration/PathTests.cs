@@ -22,7 +22,7 @@ public sealed class PathTests
     public void Misleading_paths_are_rejected_with_the_reason(string path, string reason)
     {
         Assert.Equal(reason, PathRules.FindProblem(path));
-        Assert.EndsWith(reason, Assert.Single(OptionsTester.Refuse(options => options.DataDirectory = path)), StringComparison.Ordinal);
+        Assert.EndsWith(reason, Assert.Single(OptionsTester.Errors(options => options.DataDirectory = path)), StringComparison.Ordinal);
         Assert.StartsWith($"'{path}': {reason}", Assert.Throws<ArgumentException>(() => new ServiceCollection().AddFailover().AddAuditFile(path)).Message, StringComparison.Ordinal);
     }
 

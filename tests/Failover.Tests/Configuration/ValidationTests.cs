@@ -42,7 +42,7 @@ public sealed class ValidationTests
     [InlineData("Elections:orders:RestartDelay", "00:00:31", "must be at most MaxRestartDelay (30 s).")]
     public void An_invalid_value_is_rejected(string key, string value, string rule)
     {
-        var message = Assert.Single(OptionsTester.Refuse((key, value)));
+        var message = Assert.Single(OptionsTester.Errors((key, value)));
 
         // Names are shown as they are; durations are shown with a unit.
         Assert.StartsWith($"Failover:{(key.Contains("my ", StringComparison.Ordinal) && !key.EndsWith("Label", StringComparison.Ordinal) ? key.Replace(":Priority", string.Empty, StringComparison.Ordinal) : key)} = ", message, StringComparison.Ordinal);
@@ -71,42 +71,42 @@ public sealed class ValidationTests
     [InlineData("http://a:7000", "is a URL, but members do not use HTTP between them. Specify the host and the cluster port, for example 'a:7101'.")]
     public void An_invalid_address_is_rejected(string address, string rule) => Assert.Equal(
         [$"Failover:Members:n2 = '{address}': {rule}"],
-        OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", address)));
+        OptionsTester.Errors(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", address)));
 
     [Fact]
     public void An_unreachable_witness_is_rejected() => Assert.Equal(
         ["Failover:Witness = True: a witness never leads, and no member could join this one because its port is random. List all voters in Failover:Members, or remove this setting."],
-        OptionsTester.Refuse(("Witness", "true")));
+        OptionsTester.Errors(("Witness", "true")));
 
     [Fact]
     public void Within_limits_without_a_limit_is_rejected() => Assert.Equal(
         ["Failover:Elections:orders:Promotion:MostPromotions = (not set): the policy automatic-within-limits needs a limit: MostPromotions, WithinLabel, or both."],
-        OptionsTester.Refuse(("Elections:orders:Promotion:Policy", "automatic-within-limits")));
+        OptionsTester.Errors(("Elections:orders:Promotion:Policy", "automatic-within-limits")));
 
     [Fact]
     public void Two_members_with_one_address_are_rejected() => Assert.Equal(
         ["Failover:Members:n2 = 'localhost:7001': the same address as Failover:Members:n1; addresses must be unique."],
-        OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "localhost:7001")));
+        OptionsTester.Errors(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "localhost:7001")));
 
     [Fact]
     public void Two_members_with_one_name_are_rejected() => Assert.Equal(
         ["Failover:Members:1 = 'N1': the same name as in Failover:Members:0; names are case-insensitive and must be unique."],
-        OptionsTester.Refuse(("Member", "n1"), ("Members:0", "n1=127.0.0.1:7001"), ("Members:1", "N1=127.0.0.1:7002")));
+        OptionsTester.Errors(("Member", "n1"), ("Members:0", "n1=127.0.0.1:7001"), ("Members:1", "N1=127.0.0.1:7002")));
 
     [Fact]
     public void A_member_list_without_this_member_is_rejected() => Assert.Equal(
         ["Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. To run an additional member, set its ListenAddress and DataDirectory, and then run 'failover members add'."],
-        OptionsTester.Refuse(("Member", "n9"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
+        OptionsTester.Errors(("Member", "n9"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
     public void A_member_list_without_a_member_name_is_rejected() => Assert.Equal(
         ["Failover:Member = (not set): must be the name of this member, one of n1, n2."],
-        OptionsTester.Refuse(("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
+        OptionsTester.Errors(("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
     public void Too_many_members_are_rejected() => Assert.Equal(
         ["Failover:Members = 16: a cluster has at most 15 members; 3 or 5 are usual."],
-        OptionsTester.Refuse(
+        OptionsTester.Errors(
             [("Member", "n1"), .. Enumerable.Range(1, 16).Select(i => ($"Members:n{i}", (string?)$"127.0.0.1:{7000 + i}"))]));
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class ValidationTests
             "Configure certificates (Failover:Tls; 'failover certs' creates them), use loopback addresses, " +
             "or set this to true if only members can reach these ports.",
         ],
-        OptionsTester.Refuse(
+        OptionsTester.Errors(
             ("Member", "n1"), ("Members:n1", "10.0.0.1:7000"), ("Members:n2", "db:7000"), ("Members:n3", "127.0.0.1:7000")));
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class ValidationTests
             "Failover:ElectionTimeoutLower = 300 ms: must be less than Failover:ElectionTimeoutUpper (300 ms); " +
             "voters that time out together split the vote.",
         ],
-        OptionsTester.Refuse(("ElectionTimeoutLower", "00:00:00.300")));
+        OptionsTester.Errors(("ElectionTimeoutLower", "00:00:00.300")));
 
     [Theory]
     [InlineData("RequestTimeout")]
@@ -136,7 +136,7 @@ public sealed class ValidationTests
             $"Failover:{key} = 100 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
             "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 300 ms.",
         ],
-        OptionsTester.Refuse((key, "00:00:00.100")));
+        OptionsTester.Errors((key, "00:00:00.100")));
 
     [Fact]
     public void A_renewal_interval_too_long_for_the_lease_is_rejected() => Assert.Equal(
@@ -144,7 +144,7 @@ public sealed class ValidationTests
             "Failover:RenewalInterval = 800 ms: must be at most a quarter of Failover:LeaseDuration (3 s / 4 = 750 ms), " +
             "so that the lease survives a few lost renewals. Lower it to 750 ms, or raise LeaseDuration to 3.2 s.",
         ],
-        OptionsTester.Refuse(("LeaseDuration", "00:00:03"), ("RenewalInterval", "00:00:00.800")));
+        OptionsTester.Errors(("LeaseDuration", "00:00:03"), ("RenewalInterval", "00:00:00.800")));
 
     [Fact]
     public void A_lease_shorter_than_a_coordinator_failover_is_rejected() => Assert.Equal(
@@ -153,14 +153,14 @@ public sealed class ValidationTests
             "(4 x 400 ms + 2 x 250 ms + 200 ms = 2.3 s), or leaders are lost whenever the coordinator fails. " +
             "Raise it to 2.3 s, or lower ElectionTimeoutUpper.",
         ],
-        OptionsTester.Refuse(("ElectionTimeoutUpper", "00:00:00.400")));
+        OptionsTester.Errors(("ElectionTimeoutUpper", "00:00:00.400")));
 
     [Fact]
     public void A_safety_margin_too_large_for_the_lease_is_rejected() => Assert.Equal(
         [
             "Failover:LeaseSafetyMargin = 5 s: must be less than half of Failover:LeaseDuration (10 s / 2 = 5 s).",
         ],
-        OptionsTester.Refuse(("LeaseDuration", "00:00:10"), ("LeaseSafetyMargin", "00:00:05")));
+        OptionsTester.Errors(("LeaseDuration", "00:00:10"), ("LeaseSafetyMargin", "00:00:05")));
 
     [Fact]
     public void Extreme_durations_are_reported_and_not_used_in_calculations() => Assert.Equal(
@@ -168,7 +168,7 @@ public sealed class ValidationTests
             "Failover:RenewalInterval = 10675199.02:48:05.4775807: must be from 10 ms to 00:05:00.",
             "Failover:ElectionTimeoutUpper = 10675199.02:48:05.4775807: must be from 30 ms to 00:01:00.",
         ],
-        OptionsTester.Refuse(options => options.RenewalInterval = options.ElectionTimeoutUpper = TimeSpan.MaxValue));
+        OptionsTester.Errors(options => options.RenewalInterval = options.ElectionTimeoutUpper = TimeSpan.MaxValue));
 
     [Fact]
     public void Settings_from_code_are_validated() => Assert.Equal(
@@ -180,7 +180,7 @@ public sealed class ValidationTests
             "Failover:Elections:a:ServiceFailureAction = 7: must be one of ResignAndQuarantine, Restart, StopHost.",
             "Failover:Elections:a:StuckServiceAction = 7: must be one of Report, TerminateProcess.",
         ],
-        OptionsTester.Refuse(options =>
+        OptionsTester.Errors(options =>
         {
             options.CrashDetection = (CrashDetection)9;
             options.AdvertisedAddress = new string('x', 501);
@@ -204,7 +204,7 @@ public sealed class ValidationTests
             "Failover:RequestTimeout = 60 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
             "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 180 ms.",
         ],
-        OptionsTester.Refuse(
+        OptionsTester.Errors(
             ("LeaseDuraton", "00:00:03"),
             ("Witness", "maybe"),
             ("ClusterId", "my cluster"),

@@ -62,7 +62,7 @@ public sealed class MemberDriverTests
 
         foreach (var limit in new[] { 250, 500, 1_000, 1_000 })
         {
-            var dial = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
+            var dial = await port.Attempts.ReadAsync(TestContext.Current.CancellationToken);
             time.Advance(TimeSpan.FromMilliseconds(limit - 1));
             Assert.False(dial.IsCancellationRequested);
             time.Advance(TimeSpan.FromMilliseconds(1));
@@ -82,7 +82,7 @@ public sealed class MemberDriverTests
         parts.Start(log);
         parts.Driver.OnCoordinatorChanged("b");
 
-        var attempt = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
+        var attempt = await port.Attempts.ReadAsync(TestContext.Current.CancellationToken);
         time.Advance(TimeSpan.FromMilliseconds(999));
         Assert.False(attempt.IsCancellationRequested);
         time.Advance(TimeSpan.FromMilliseconds(1));
@@ -102,7 +102,7 @@ public sealed class MemberDriverTests
 
         for (var dial = 1; dial <= 3; dial++)
         {
-            await port.Dials.ReadAsync(TestContext.Current.CancellationToken).AsTask().SoonAsync();
+            await port.Attempts.ReadAsync(TestContext.Current.CancellationToken).AsTask().SoonAsync();
         }
 
         await parts.Driver.CloseAsync();
@@ -117,12 +117,12 @@ public sealed class MemberDriverTests
         parts.Start(log);
         var (calls, cancellation) = (parts.Context.Calls, TestContext.Current.CancellationToken);
         var command = new OperatorCommand.ResumeElection("e", new OperatorNote("ann", null, "key"));
-        var (waiting, asking) = (calls.ExecuteAsync(command, cancellation), calls.ExplainAsync("e", cancellation));
+        var (waiting, explaining) = (calls.ExecuteAsync(command, cancellation), calls.ExplainAsync("e", cancellation));
 
         await parts.Driver.CloseAsync();
 
         Assert.Equal(default, await waiting.SoonAsync());
-        await Assert.ThrowsAsync<FailoverException>(asking.SoonAsync);
+        await Assert.ThrowsAsync<FailoverException>(explaining.SoonAsync);
         Assert.Equal(default, await calls.ExecuteAsync(command, cancellation).SoonAsync());
         await Assert.ThrowsAsync<FailoverException>(() => calls.ExplainAsync("e", cancellation).SoonAsync());
         Assert.False(await calls.ConfirmAsync("e", 1, cancellation).SoonAsync());
@@ -325,6 +325,6 @@ public sealed class MemberDriverTests
 
         public EpochExchange For(string member) => default;
 
-        public EpochVerdict Receive(string member, EpochExchange marks) => EpochVerdict.Accepted;
+        public EpochVerdict Receive(string member, EpochExchange epochs) => EpochVerdict.Accepted;
     }
 }

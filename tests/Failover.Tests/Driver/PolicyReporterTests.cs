@@ -20,7 +20,7 @@ public sealed class PolicyReporterTests
     {
         using var logs = new LogRecorder();
 
-        Enrol(ReporterOf(20, logs), 20);
+        Register(ReporterOf(20, logs), 20);
 
         Assert.Equal(Enumerable.Repeat(PolicyDiffers, 20), logs.TakeIds());
     }
@@ -31,7 +31,7 @@ public sealed class PolicyReporterTests
         using var logs = new LogRecorder();
         var reporter = ReporterOf(50, logs);
 
-        var state = Enrol(reporter, 50);
+        var state = Register(reporter, 50);
 
         for (var line = 0; line < 50; line++)
         {
@@ -69,7 +69,7 @@ public sealed class PolicyReporterTests
         logs);
 
     /// <summary>One entry for each election.</summary>
-    private static ClusterState Enrol(PolicyReporter reporter, int elections)
+    private static ClusterState Register(PolicyReporter reporter, int elections)
     {
         var state = ClusterState.Initial;
         var candidates = Ordinal.Empty<Candidate>().Add("n1", new Candidate("n1", 0, Process) { Policy = Approved });

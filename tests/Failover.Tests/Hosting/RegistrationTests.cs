@@ -155,7 +155,7 @@ public sealed class RegistrationTests
             .Build();
         await using var provider = Provide(services => services.AddFailover(configuration.GetSection("My:Cluster")));
 
-        Assert.StartsWith("My:Cluster:ClusterId = 'a b':", Assert.Single(OptionsTester.Refusal(provider)), StringComparison.Ordinal);
+        Assert.StartsWith("My:Cluster:ClusterId = 'a b':", Assert.Single(OptionsTester.Errors(provider)), StringComparison.Ordinal);
     }
 
     [Fact]

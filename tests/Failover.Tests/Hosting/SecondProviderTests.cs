@@ -51,8 +51,8 @@ public sealed class SecondProviderTests : IDisposable
     public async Task Waiting_without_a_host_reports_that_one_is_required()
     {
         await using var provider = CreateServices().BuildServiceProvider();
-        using var patience = new CancellationTokenSource();
-        var wait = provider.GetRequiredService<ILeaderElection>().WaitForLeadershipAsync(patience.Token);
+        using var timeout = new CancellationTokenSource();
+        var wait = provider.GetRequiredService<ILeaderElection>().WaitForLeadershipAsync(timeout.Token);
 
         await _time.PassAsync(TimeSpan.FromSeconds(10));
 
@@ -61,7 +61,7 @@ public sealed class SecondProviderTests : IDisposable
             "A caller has been waiting for the leadership of election 'orders' for 10 s, but no host was started.",
             message,
             StringComparison.Ordinal);
-        await patience.CancelAsync();
+        await timeout.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.SoonAsync());
     }
 

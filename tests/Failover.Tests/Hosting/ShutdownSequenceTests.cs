@@ -65,7 +65,7 @@ public sealed class ShutdownSequenceTests
     public async Task The_shutdown_timeout_of_the_host_may_expire_first()
     {
         await using var harness = CreateHarness();
-        using var patience = new CancellationTokenSource();
+        using var timeout = new CancellationTokenSource();
         harness.Elect(term: 1);
         Assert.Equal("create", await harness.Script.NextAsync());
 
@@ -77,8 +77,8 @@ public sealed class ShutdownSequenceTests
                 released = isReleased;
                 return Task.CompletedTask;
             },
-            patience.Token);
-        await patience.CancelAsync();
+            timeout.Token);
+        await timeout.CancelAsync();
         await shutdown.SoonAsync();
 
         Assert.False(released);

@@ -11,12 +11,12 @@ public sealed class WarmUpClusterTests
     [Fact]
     public async Task The_warm_up_runs_a_crash_and_a_stop_without_visible_output()
     {
-        var heard = new ConcurrentBag<string>();
+        var received = new ConcurrentBag<string>();
         using var traces = new ActivityListener
         {
             ShouldListenTo = source => source.Name == "Failover",
             Sample = (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllData,
-            ActivityStopped = activity => Hear(activity.OperationName, activity.TagObjects),
+            ActivityStopped = activity => OnTelemetry(activity.OperationName, activity.TagObjects),
         };
         ActivitySource.AddActivityListener(traces);
         using var metrics = new MeterListener
@@ -29,8 +29,8 @@ public sealed class WarmUpClusterTests
                 }
             },
         };
-        metrics.SetMeasurementEventCallback<long>((instrument, _, tags, _) => Hear(instrument.Name, tags.ToArray()));
-        metrics.SetMeasurementEventCallback<double>((instrument, _, tags, _) => Hear(instrument.Name, tags.ToArray()));
+        metrics.SetMeasurementEventCallback<long>((instrument, _, tags, _) => OnTelemetry(instrument.Name, tags.ToArray()));
+        metrics.SetMeasurementEventCallback<double>((instrument, _, tags, _) => OnTelemetry(instrument.Name, tags.ToArray()));
         metrics.Start();
 
         await using (var cluster = new WarmUpCluster())
@@ -38,13 +38,13 @@ public sealed class WarmUpClusterTests
             await cluster.RunAsync(TestContext.Current.CancellationToken);
         }
 
-        Assert.Empty(heard);
+        Assert.Empty(received);
 
-        void Hear(string name, IEnumerable<KeyValuePair<string, object?>> tags)
+        void OnTelemetry(string name, IEnumerable<KeyValuePair<string, object?>> tags)
         {
             if (tags.Any(tag => tag is { Key: "failover.election", Value: WarmUpCluster.Election }))
             {
-                heard.Add(name);
+                received.Add(name);
             }
         }
     }

@@ -139,12 +139,12 @@ public sealed class HandlerTests
     public async Task A_handler_that_ignores_cancellation_is_abandoned_at_the_shutdown_timeout()
     {
         await using var harness = CreateHarness();
-        using var patience = new CancellationTokenSource();
+        using var timeout = new CancellationTokenSource();
         harness.Handler.During = (_, _) => new TaskCompletionSource().Task;
         harness.Elect(term: 1);
 
-        var completion = harness.Registry.CompleteAsync(patience.Token);
-        await patience.CancelAsync();
+        var completion = harness.Registry.CompleteAsync(timeout.Token);
+        await timeout.CancelAsync();
 
         await completion.SoonAsync();
         string message;

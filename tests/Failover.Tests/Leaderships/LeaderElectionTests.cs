@@ -43,11 +43,11 @@ public sealed class LeaderElectionTests
         harness.Orders.OnLeadershipBegan(1, lease);
         billing.OnLeadershipBegan(1, lease);
         var tokens = new[] { harness.Orders.Leadership!.Token.CancelledAsync(), billing.Leadership!.Token.CancelledAsync() };
-        var lapsed = new TaskCompletionSource();
-        harness.Watchdog.Watch(lease, lapsed.SetResult);
+        var expired = new TaskCompletionSource();
+        harness.Watchdog.Watch(lease, expired.SetResult);
 
         harness.Time.Advance(Harness.LeaseDuration);
-        await lapsed.Task.SoonAsync();
+        await expired.Task.SoonAsync();
         harness.Orders.OnLeadershipEnded(1, "lease lapsed");
 
         await Task.WhenAll(tokens);

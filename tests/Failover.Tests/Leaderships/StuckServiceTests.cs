@@ -35,11 +35,11 @@ public sealed class StuckServiceTests
         await using var harness = CreateHarness(StuckServiceAction.TerminateProcess);
         var until = harness.Time.GetTimestampIn(Harness.LeaseDuration);
         var lease = await ElectAsync(harness);
-        var lapsed = new TaskCompletionSource();
-        harness.Watchdog.Watch(lease, lapsed.SetResult);
+        var expired = new TaskCompletionSource();
+        harness.Watchdog.Watch(lease, expired.SetResult);
 
         harness.Time.Advance(Harness.LeaseDuration - Harness.Margin);
-        await lapsed.Task.SoonAsync();
+        await expired.Task.SoonAsync();
         await BarrierAsync(harness);
         Assert.False(harness.Terminator.Terminated.IsCompleted);
         harness.Time.Advance(Harness.Margin / 2);
@@ -105,9 +105,9 @@ public sealed class StuckServiceTests
     {
         for (var i = 0; i < 2; i++)
         {
-            var looked = new TaskCompletionSource();
-            harness.Watchdog.Watch(() => harness.Time.GetTimestamp(), looked.SetResult);
-            await looked.Task.SoonAsync();
+            var polled = new TaskCompletionSource();
+            harness.Watchdog.Watch(() => harness.Time.GetTimestamp(), polled.SetResult);
+            await polled.Task.SoonAsync();
         }
     }
 

@@ -22,10 +22,10 @@ public sealed class BreakpointClockTests
 
         Assert.True(lease.IsValid);
         Assert.Equal(Lease, lease.Remaining);
-        for (var looks = 0; looks < 20; looks++)
+        for (var ticks = 0; ticks < 20; ticks++)
         {
             Assert.True(lease.IsValid);
-            _time.PassAndLook(TimeSpan.FromMilliseconds(100));
+            _time.PassAndTick(TimeSpan.FromMilliseconds(100));
         }
 
         Assert.False(lease.IsValid);
@@ -50,7 +50,7 @@ public sealed class BreakpointClockTests
         for (var step = 0; step < 8; step++)
         {
             _isDebugged = !_isDebugged;
-            _time.PassAndLook(TimeSpan.FromMilliseconds(step % 3 == 0 ? 5_000 : 50));
+            _time.PassAndTick(TimeSpan.FromMilliseconds(step % 3 == 0 ? 5_000 : 50));
             Assert.InRange(clock.GetTimestamp(), last, long.MaxValue);
             last = clock.GetTimestamp();
         }
@@ -60,7 +60,7 @@ public sealed class BreakpointClockTests
     private sealed class PausedTime : TimeProvider
     {
         private long _now = 1;
-        private TimerCallback? _look;
+        private TimerCallback? _tick;
 
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -68,15 +68,15 @@ public sealed class BreakpointClockTests
 
         public void Pass(TimeSpan time) => _now += time.Ticks;
 
-        public void PassAndLook(TimeSpan time)
+        public void PassAndTick(TimeSpan time)
         {
             Pass(time);
-            _look?.Invoke(null);
+            _tick?.Invoke(null);
         }
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
-            _look = callback;
+            _tick = callback;
             return new Handle(this);
         }
 
@@ -84,7 +84,7 @@ public sealed class BreakpointClockTests
         {
             public bool Change(TimeSpan dueTime, TimeSpan period) => true;
 
-            public void Dispose() => time._look = null;
+            public void Dispose() => time._tick = null;
 
             public ValueTask DisposeAsync() => ValueTask.CompletedTask;
         }

@@ -15,16 +15,16 @@ public sealed class LeaseWatchdogTests
     {
         using var watchdog = new LeaseWatchdog(_time);
         var lease = new SessionLease(_time, _time.GetTimestampIn(TimeSpan.FromSeconds(2)), Margin);
-        var lapsed = new TaskCompletionSource<string>();
-        var told = new List<string>();
-        lease.OnEnded(told.Add);
-        lease.OnEnded(_ => told.Add("second"));
-        watchdog.Watch(lease, () => lapsed.SetResult("driver"));
+        var expired = new TaskCompletionSource<string>();
+        var reported = new List<string>();
+        lease.OnEnded(reported.Add);
+        lease.OnEnded(_ => reported.Add("second"));
+        watchdog.Watch(lease, () => expired.SetResult("driver"));
 
         _time.Advance(TimeSpan.FromSeconds(1.8));
 
-        Assert.Equal("driver", await lapsed.Task.SoonAsync());
-        Assert.Equal(["second", "the session lease expired"], told.Order());
+        Assert.Equal("driver", await expired.Task.SoonAsync());
+        Assert.Equal(["second", "the session lease expired"], reported.Order());
     }
 
     [Fact]
@@ -32,12 +32,12 @@ public sealed class LeaseWatchdogTests
     {
         using var watchdog = new LeaseWatchdog(_time);
         var lease = new SessionLease(_time, _time.GetTimestampIn(TimeSpan.FromSeconds(2)), Margin);
-        var looked = new SemaphoreSlim(0);
+        var polled = new SemaphoreSlim(0);
         watchdog.Watch(lease, () => Assert.Fail("it did not lapse"));
         watchdog.Watch(
             () =>
             {
-                looked.Release();
+                polled.Release();
                 return long.MaxValue;
             },
             () => { });
@@ -46,12 +46,12 @@ public sealed class LeaseWatchdogTests
         _time.Advance(TimeSpan.FromSeconds(1.5));
 
         // Wait for two checks, so that at least the second starts after the clock has advanced.
-        while (looked.Wait(0, TestContext.Current.CancellationToken))
+        while (polled.Wait(0, TestContext.Current.CancellationToken))
         {
         }
 
-        await looked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
-        await looked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+        await polled.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+        await polled.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
         Assert.False(lease.IsEndNotified);
         Assert.True(lease.IsValid);
     }

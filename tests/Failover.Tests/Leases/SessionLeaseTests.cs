@@ -70,30 +70,30 @@ public sealed class SessionLeaseTests
     public void Ending_a_lease_is_final_and_notifies_once()
     {
         var lease = Grant();
-        var told = new List<string>();
-        lease.OnEnded(told.Add);
+        var reported = new List<string>();
+        lease.OnEnded(reported.Add);
 
         lease.End("session closed");
         lease.End("again");
 
         Assert.False(lease.IsValid);
         Assert.False(lease.TryExtend(_time.GetTimestampIn(Duration)));
-        Assert.Equal(["session closed"], told);
+        Assert.Equal(["session closed"], reported);
     }
 
     [Fact]
     public void A_late_subscriber_is_notified_at_once_and_a_removed_one_is_not()
     {
         var lease = Grant();
-        var told = new List<string>();
+        var reported = new List<string>();
         Action<string> forgotten = _ => Assert.Fail("was forgotten");
         lease.OnEnded(forgotten);
         lease.Unsubscribe(forgotten);
         lease.End("session closed");
 
-        lease.OnEnded(told.Add);
+        lease.OnEnded(reported.Add);
 
-        Assert.Single(told);
+        Assert.Single(reported);
     }
 
     [Fact]

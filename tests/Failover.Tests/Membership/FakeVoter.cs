@@ -12,10 +12,10 @@ internal sealed class FakeVoter : IFrameChannel
     private readonly Channel<ReadOnlyMemory<byte>> _responses = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public FakeVoter(string name, StateUpdate news)
+    public FakeVoter(string name, StateUpdate update)
     {
         Remote = new PeerIdentity(name, Guid.Empty);
-        Publish(news);
+        Publish(update);
     }
 
     public PeerIdentity Remote { get; }
@@ -24,9 +24,9 @@ internal sealed class FakeVoter : IFrameChannel
 
     public Task Closed => _closed.Task;
 
-    public void Publish(StateUpdate news)
+    public void Publish(StateUpdate update)
     {
-        ReadOnlyMemory<byte> bytes = CoreCodec.Encode(news);
+        ReadOnlyMemory<byte> bytes = CoreCodec.Encode(update);
         _responses.Writer.TryWrite(StateFrames.TakeChunk(ref bytes));
     }
 

@@ -18,7 +18,7 @@ public sealed class NonVoterLogTests
     public async Task A_retry_is_quick_unless_the_rejection_needs_operator_action(int? refusal, int milliseconds)
     {
         var time = new ManualTime();
-        var dials = 0;
+        var attempts = 0;
         var voters = new CurrentVoters(new VoterConfiguration([]) { Join = [new IPEndPoint(IPAddress.Loopback, 7101)] });
         await using var log = new NonVoterLog(
             voters,
@@ -27,7 +27,7 @@ public sealed class NonVoterLogTests
                 network: null!,
                 (_, _) =>
                 {
-                    dials++;
+                    attempts++;
                     throw new IOException("nobody", refusal is { } code ? new HandshakeException("refused", (ResponseCode)code) : null);
                 },
                 lease: TimeSpan.FromSeconds(10),
@@ -44,6 +44,6 @@ public sealed class NonVoterLogTests
         await time.PassAsync(TimeSpan.FromMilliseconds(milliseconds));
         await time.PassAsync(TimeSpan.FromMilliseconds(milliseconds));
 
-        Assert.InRange(dials, 2, 3);
+        Assert.InRange(attempts, 2, 3);
     }
 }

@@ -16,7 +16,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
 
     private string Path => _cluster.SettingsOf("m1").DataDirectory;
 
-    private string Aside => System.IO.Path.Combine(_cluster.Root, "aside");
+    private string CopyPath => System.IO.Path.Combine(_cluster.Root, "aside");
 
     [Fact]
     public async Task The_log_of_a_later_voter_set_continues_where_the_previous_one_ended()
@@ -28,18 +28,18 @@ public sealed class VoterStoreTests : IAsyncDisposable
             store.Begin(Next, VoterList.First, position, state.Span);
         }
 
-        await GoesOnAsync(position);
+        await AssertContinuesAsync(position);
 
         // Also after a restart, when the log has its own entries.
-        await GoesOnAsync(position, "c");
+        await AssertContinuesAsync(position, "c");
     }
 
     [Fact]
     public async Task Crash_leftovers_of_an_unadopted_voter_set_are_harmless()
     {
         var (position, state) = await FillAsync();
-        Copy(Path, Aside);
-        using (var store = new VoterStore(Aside, "test", "m1"))
+        Copy(Path, CopyPath);
+        using (var store = new VoterStore(CopyPath, "test", "m1"))
         {
             store.Begin(Next, VoterList.First, position, state.Span);
             Copy(store.PathOf(2), System.IO.Path.Combine(Path, "voters-2"));
@@ -59,20 +59,20 @@ public sealed class VoterStoreTests : IAsyncDisposable
             store.Begin(Next, VoterList.First, position, state.Span);
         }
 
-        await GoesOnAsync(position);
+        await AssertContinuesAsync(position);
     }
 
     [Fact]
     public async Task Crash_leftovers_of_the_previous_voter_set_are_deleted_and_no_release_opens_them()
     {
         var (position, state) = await FillAsync();
-        Copy(Path, Aside);
+        Copy(Path, CopyPath);
         using (var store = new VoterStore(Path, "test", "m1"))
         {
             store.Begin(Next, VoterList.First, position, state.Span);
         }
 
-        Copy(Aside, Path);
+        Copy(CopyPath, Path);
         using (var store = new VoterStore(Path, "test", "m1"))
         {
             Assert.Equal(Next.Id, store.Open()?.Id);
@@ -81,7 +81,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         Assert.False(Directory.Exists(System.IO.Path.Combine(Path, "raft")));
         var refused = await Assert.ThrowsAsync<DataDirectoryException>(() => _cluster.StartAsync("m1"));
         Assert.Contains("was rolled back", refused.Message, StringComparison.Ordinal);
-        await GoesOnAsync(position);
+        await AssertContinuesAsync(position);
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
     }
 
     /// <summary>Opens the log of the later voter set, checks that it has the earlier state, and appends the next entry.</summary>
-    private async Task GoesOnAsync(LogPosition position, params string[] since)
+    private async Task AssertContinuesAsync(LogPosition position, params string[] since)
     {
         using var store = new VoterStore(Path, "test", "m1");
         Assert.NotNull(store.Open());

@@ -74,8 +74,8 @@ public sealed class AddressSpellingTests
         {
             var voters = new CurrentVoters(new VoterConfiguration(addresses));
             var options = new ClusterPortOptions { ClusterId = "test", Self = name, Process = Guid.NewGuid(), Voters = voters };
-            var marks = TestEpochs.Create();
-            _port = new ClusterPort(options, new NamesNetwork(), marks, TimeProvider.System, NullLogger.Instance)
+            var epochs = TestEpochs.Create();
+            _port = new ClusterPort(options, new NamesNetwork(), epochs, TimeProvider.System, NullLogger.Instance)
             {
                 FindRaftTerm = () => Log!.RaftTerm,
             };
@@ -99,7 +99,7 @@ public sealed class AddressSpellingTests
                 Observer,
                 _port,
                 _port.ProbeAsync,
-                marks,
+                epochs,
                 NullLogger<RaftLog>.Instance,
                 TimeProvider.System);
         }

@@ -38,7 +38,7 @@ public sealed class ElectionHoleTests
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
         using var hasVoted = new ManualResetEventSlim();
-        var hasAsked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var hasRequested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var hasVotes = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         cluster.Network.Loses = (from, to, frame) =>
         {
@@ -62,7 +62,7 @@ public sealed class ElectionHoleTests
             var isVoteRequest = RaftRequest.Decode(content) is RaftRequest.Vote { IsPreVote: false };
             if (isVoteRequest && (from, to) == ("m1", "m3"))
             {
-                hasAsked.TrySetResult();
+                hasRequested.TrySetResult();
             }
 
             return isVoteRequest && (from, to) is ("m1", "m2") or ("m2", "m3");
@@ -71,7 +71,7 @@ public sealed class ElectionHoleTests
         var first = cluster.Member("m1");
 
         first.Log.Node.Campaign();
-        await hasAsked.Task.WaitAsync(Token);
+        await hasRequested.Task.WaitAsync(Token);
         cluster.Member("m2").Log.Node.Campaign();
         await first.Observer.Changed.UntilAsync(() => first.Observer.Coordinator == "m2", "follows m2");
         await hasVotes.Task.WaitAsync(Token);

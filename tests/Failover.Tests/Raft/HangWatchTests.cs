@@ -20,11 +20,11 @@ public sealed class HangWatchTests
     {
         _busySince = TimeSpan.FromSeconds(1);
 
-        Assert.Equal(["busy", "busy", "busy", "busy", "hung", "hung"], Look(6, TimeSpan.FromMilliseconds(100)));
+        Assert.Equal(["busy", "busy", "busy", "busy", "hung", "hung"], Poll(6, TimeSpan.FromMilliseconds(100)));
         Assert.Equal(TimeSpan.FromMilliseconds(500), _watch.BusyFor);
 
         _busySince = null;
-        Assert.Equal(["busy"], Look(1, TimeSpan.FromMilliseconds(100)));
+        Assert.Equal(["busy"], Poll(1, TimeSpan.FromMilliseconds(100)));
         Assert.Equal(TimeSpan.Zero, _watch.BusyFor);
     }
 
@@ -34,7 +34,7 @@ public sealed class HangWatchTests
         for (var second = 1; second <= 20; second++)
         {
             _busySince = TimeSpan.FromSeconds(second);
-            Assert.DoesNotContain("hung", Look(4, TimeSpan.FromMilliseconds(100)));
+            Assert.DoesNotContain("hung", Poll(4, TimeSpan.FromMilliseconds(100)));
         }
     }
 
@@ -44,13 +44,13 @@ public sealed class HangWatchTests
         _busySince = TimeSpan.FromSeconds(1);
 
         // Each of the later checks accounts for two heartbeat intervals.
-        Assert.Equal(["busy", "busy", "busy", "hung"], Look(4, TimeSpan.FromHours(1)));
+        Assert.Equal(["busy", "busy", "busy", "hung"], Poll(4, TimeSpan.FromHours(1)));
     }
 
     [Fact]
-    public void An_idle_driver_is_not_hung() => Assert.DoesNotContain("hung", Look(20, TimeSpan.FromMilliseconds(100)));
+    public void An_idle_driver_is_not_hung() => Assert.DoesNotContain("hung", Poll(20, TimeSpan.FromMilliseconds(100)));
 
-    private string[] Look(int times, TimeSpan interval) => [.. Enumerable.Range(0, times).Select(_ =>
+    private string[] Poll(int times, TimeSpan interval) => [.. Enumerable.Range(0, times).Select(_ =>
     {
         _time.Advance(interval);
         return _watch.IsHung() ? "hung" : "busy";

@@ -11,7 +11,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task Heartbeats_keep_the_coordinator_and_it_is_replaced_when_they_stop()
     {
-        await using var cluster = await StartPatientAsync();
+        await using var cluster = await StartWithLongTimeoutsAsync();
         var (coordinator, others) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         var (beats, enough) = (0, new Signal());
@@ -37,7 +37,7 @@ public sealed class HeartbeatTests
     [InlineData(false)]
     public async Task Rule2_a_heartbeat_round_confirms_the_leadership(bool isUrgent)
     {
-        await using var cluster = await StartPatientAsync();
+        await using var cluster = await StartWithLongTimeoutsAsync();
         var (coordinator, others) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         Assert.True(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, Token));
@@ -78,7 +78,7 @@ public sealed class HeartbeatTests
     public async Task Rule2_a_member_that_has_not_applied_entries_committed_elsewhere_confirms_nothing()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
-        using var goesOn = new ManualResetEventSlim();
+        using var resume = new ManualResetEventSlim();
         string? slow = null;
         await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, new ListMachine
         {
@@ -86,7 +86,7 @@ public sealed class HeartbeatTests
             {
                 if (Volatile.Read(ref slow) == name)
                 {
-                    goesOn.Wait(Token);
+                    resume.Wait(Token);
                 }
             },
         })));
@@ -105,7 +105,7 @@ public sealed class HeartbeatTests
         };
         await enough.UntilAsync(() => beats >= 16, "heartbeats");
         var isEarly = confirmation.IsCompleted;
-        goesOn.Set();
+        resume.Set();
 
         Assert.False(isEarly);
         Assert.True(await confirmation);
@@ -120,13 +120,13 @@ public sealed class HeartbeatTests
     public async Task Rule2_a_new_leader_confirms_nothing_before_it_has_applied_an_entry_of_its_own_term()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2), SnapshotTimeout = TimeSpan.FromMinutes(5) };
-        using var goesOn = new ManualResetEventSlim();
+        using var resume = new ManualResetEventSlim();
         var hangs = false;
         await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, freeSpace: path =>
         {
             if (name == "m3" && Volatile.Read(ref hangs))
             {
-                goesOn.Wait(Token);
+                resume.Wait(Token);
             }
 
             return DiskSpace.Free(path);
@@ -142,19 +142,19 @@ public sealed class HeartbeatTests
             other.Log.ReplaceCoordinator("m1", before, rank: 1);
             elected.Log.ReplaceCoordinator("m1", before, rank: 0);
             await other.Observer.Changed.UntilAsync(() => other.Observer.Coordinator == elected.Name, $"{other.Name} follows");
-            var (answer, raftTerm) = (elected.Log.Storage.Progress!.ConfirmAsync(), elected.Log.RaftTerm);
+            var (response, raftTerm) = (elected.Log.Storage.Progress!.ConfirmAsync(), elected.Log.RaftTerm);
             elected.Log.Node.SendHeartbeats();
-            await answer.WaitAsync(Token);
+            await response.WaitAsync(Token);
 
             Assert.False(await elected.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token));
 
-            goesOn.Set();
+            resume.Set();
             await elected.Observer.Changed.UntilAsync(() => elected.Observer.LeadsIn == raftTerm, $"{elected.Name} leads");
             Assert.True(await elected.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token));
         }
         finally
         {
-            goesOn.Set();
+            resume.Set();
         }
     }
 
@@ -162,7 +162,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task A_coordinator_with_a_hung_driver_is_replaced_and_still_participates()
     {
-        await using var cluster = await StartPatientAsync();
+        await using var cluster = await StartWithLongTimeoutsAsync();
         var (coordinator, _) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         var (beats, getsOn, enough) = (0, true, new Signal());
@@ -185,7 +185,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task A_member_with_a_hung_driver_coordinates_only_while_no_other_can_be_elected()
     {
-        await using var cluster = await StartPatientAsync();
+        await using var cluster = await StartWithLongTimeoutsAsync();
         var (coordinator, others) = await SettledAsync(cluster);
         await cluster.StopAsync(others[0].Name);
         await cluster.ProposeAsync("b");
@@ -221,7 +221,7 @@ public sealed class HeartbeatTests
     }
 
     /// <summary>Uses long timeouts, because a follower campaigns if heartbeats are delayed for an election timeout.</summary>
-    private static async Task<RaftTestCluster> StartPatientAsync()
+    private static async Task<RaftTestCluster> StartWithLongTimeoutsAsync()
     {
         var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
         await cluster.StartAllAsync();

@@ -18,12 +18,12 @@ public sealed class RaftTermTests
     [InlineData(long.MaxValue - 1, long.MaxValue, false)]
     [InlineData(7, long.MinValue, false)]
     [InlineData(7, 1, false)]
-    public void A_term_far_ahead_is_rejected_and_reported(long own, long theirs, bool isRefused)
+    public void A_term_far_ahead_is_rejected_and_reported(long own, long theirs, bool isRejected)
     {
         List<(string, long)> refused = [];
         var guard = new RaftTermGuard(() => own, (member, raftTerm) => refused.Add((member, raftTerm)));
 
-        if (isRefused)
+        if (isRejected)
         {
             Assert.Throws<InvalidDataException>(() => guard.Check("m3", theirs));
             Assert.Equal([("m3", theirs)], refused);
@@ -53,9 +53,9 @@ public sealed class RaftTermTests
 
         await cluster.StartAsync(broken);
         RaftTestMember[] others = [.. cluster.Running.Where(member => member.Name != broken)];
-        await Task.WhenAll(others.Select(other => other.Observer.Changed.UntilAsync(() => !other.Observer.RefusedTerms.IsEmpty, "a report")));
+        await Task.WhenAll(others.Select(other => other.Observer.Changed.UntilAsync(() => !other.Observer.RejectedTerms.IsEmpty, "a report")));
 
-        Assert.All(others, other => Assert.All(other.Observer.RefusedTerms, name => Assert.Equal(broken, name)));
+        Assert.All(others, other => Assert.All(other.Observer.RejectedTerms, name => Assert.Equal(broken, name)));
 
         await cluster.ProposeAsync("b");
         await Task.WhenAll(others.Select(other => other.Machine.UntilAsync("a", "b")));

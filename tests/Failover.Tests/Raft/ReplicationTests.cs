@@ -100,7 +100,7 @@ public sealed class ReplicationTests
     public async Task A_disk_that_hangs_delays_no_commit_while_another_member_catches_up()
     {
         await using var cluster = new RaftTestCluster(3) { SnapshotTimeout = TimeSpan.FromMinutes(5) };
-        using var goesOn = new ManualResetEventSlim();
+        using var resume = new ManualResetEventSlim();
         var hangs = new TaskCompletionSource();
         string? hung = null;
         await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, freeSpace: path =>
@@ -108,7 +108,7 @@ public sealed class ReplicationTests
             if (Volatile.Read(ref hung) == name)
             {
                 hangs.TrySetResult();
-                goesOn.Wait(Token);
+                resume.Wait(Token);
             }
 
             return DiskSpace.Free(path);
@@ -133,7 +133,7 @@ public sealed class ReplicationTests
         }
         finally
         {
-            goesOn.Set();
+            resume.Set();
         }
     }
 }

@@ -76,19 +76,19 @@ public sealed class SnapshotTests
         var behind = await StopAndEmptyAsync(cluster);
         await ProposeAsync(cluster, 0, 50);
 
-        using var mayAnswer = new ManualResetEventSlim();
-        var isAsked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var mayRespond = new ManualResetEventSlim();
+        var isRequested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StartAsync(behind, new ListMachine
         {
             Restoring = () =>
             {
-                isAsked.TrySetResult();
-                mayAnswer.Wait(TestContext.Current.CancellationToken);
+                isRequested.TrySetResult();
+                mayRespond.Wait(TestContext.Current.CancellationToken);
             },
         });
         try
         {
-            await isAsked.Task.WaitAsync(TestContext.Current.CancellationToken);
+            await isRequested.Task.WaitAsync(TestContext.Current.CancellationToken);
 
             // Two snapshots of the coordinator, each with its clean-up.
             await ProposeAsync(cluster, 50, 100);
@@ -96,7 +96,7 @@ public sealed class SnapshotTests
         }
         finally
         {
-            mayAnswer.Set();
+            mayRespond.Set();
         }
 
         await cluster.Member(behind).Machine.UntilCountAsync(100);

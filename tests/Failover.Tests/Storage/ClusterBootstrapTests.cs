@@ -25,8 +25,8 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void New_members_adopt_the_history_of_a_standalone_member()
     {
-        var first = Found(OpenLone("n1"));
-        var (second, third) = (Found(Open("n2")), Found(Open("n3")));
+        var first = Bootstrap(OpenStandalone("n1"));
+        var (second, third) = (Bootstrap(Open("n2")), Bootstrap(Open("n3")));
 
         // The new members must not campaign once they know of the history, because they could elect each other.
         Assert.Equal([true, false, false], [first.MayCampaign, second.MayCampaign, third.MayCampaign]);
@@ -44,12 +44,12 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void An_adopted_history_survives_a_restart()
     {
-        var first = Found(OpenLone("n1"));
+        var first = Bootstrap(OpenStandalone("n1"));
         var directory = Open("n2");
-        Assert.True(Found(directory).Accepts("n1", first.Own));
+        Assert.True(Bootstrap(directory).Accepts("n1", first.Own));
 
         directory.Dispose();
-        var second = Found(Open("n2"));
+        var second = Bootstrap(Open("n2"));
 
         Assert.Equal(first.Own, second.Own);
         Assert.False(second.MayCampaign);
@@ -59,7 +59,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void New_members_connect_once_all_have_reported_their_state()
     {
-        var member = Found(Open("n2"));
+        var member = Bootstrap(Open("n2"));
 
         Assert.False(member.Accepts("n3", New));
         Assert.False(member.Accepts("n1", default));
@@ -72,7 +72,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void Bootstrap_waits_for_every_member_however_often_the_others_report()
     {
-        var member = Found(Open("n2"));
+        var member = Bootstrap(Open("n2"));
         Assert.Equal(["n1", "n3"], member.Awaited);
         for (var i = 0; i < 100; i++)
         {
@@ -94,20 +94,20 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void A_former_standalone_leader_is_not_new_even_before_its_first_entry()
     {
-        var lone = DataDirectory.Open(SettingsOf("n1", ["n1"]));
-        Directory.CreateDirectory(lone.RaftPath);
-        File.WriteAllBytes(lone.RaftStatePath, RaftStateOf(1));
-        lone.UpdateRecord(record => record with { RaftTerm = 1 });
-        lone.Dispose();
+        var standalone = DataDirectory.Open(SettingsOf("n1", ["n1"]));
+        Directory.CreateDirectory(standalone.RaftPath);
+        File.WriteAllBytes(standalone.RaftStatePath, RaftStateOf(1));
+        standalone.UpdateRecord(record => record with { RaftTerm = 1 });
+        standalone.Dispose();
 
-        Assert.Equal(BootstrapState.InProgress, Found(Open("n1")).Own.State);
+        Assert.Equal(BootstrapState.InProgress, Bootstrap(Open("n1")).Own.State);
     }
 
     [Fact]
     public void A_member_with_a_history_does_not_connect_to_a_cluster_bootstrapped_without_it()
     {
-        var first = Found(OpenLone("n1"));
-        var second = Found(Open("n2"));
+        var first = Bootstrap(OpenStandalone("n1"));
+        var second = Bootstrap(Open("n2"));
         Assert.True(second.Accepts("n3", BootstrapReport.NotReported));
 
         Assert.False(second.Accepts("n1", first.Own));
@@ -120,25 +120,25 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void An_unnamed_member_keeps_its_log_under_its_new_name()
     {
-        var lone = _root.PathOf("local");
-        OpenLone("local").Dispose();
+        var standalone = _root.PathOf("local");
+        OpenStandalone("local").Dispose();
 
-        var first = Open("n1", lone);
-        var second = Open("n2", lone);
+        var first = Open("n1", standalone);
+        var second = Open("n2", standalone);
 
         Assert.Equal(7, first.Record.History!.Index);
         Assert.Equal(("n1", 7), (first.Record.Member, first.Progress.Current.LastIndex));
         Assert.Equal(Names, first.Record.Members);
         Assert.Null(second.Record.History);
-        Assert.False(Directory.Exists(lone));
+        Assert.False(Directory.Exists(standalone));
     }
 
-    private ClusterBootstrap Found(DataDirectory directory) => new(directory, waitsForPeers: true);
+    private ClusterBootstrap Bootstrap(DataDirectory directory) => new(directory, waitsForPeers: true);
 
     /// <summary>
     /// A directory with seven entries from a standalone member. It is opened with three members, unless the member is unnamed.
     /// </summary>
-    private DataDirectory OpenLone(string name)
+    private DataDirectory OpenStandalone(string name)
     {
         var directory = DataDirectory.Open(SettingsOf(name, [name]));
         Directory.CreateDirectory(directory.RaftPath);

@@ -89,16 +89,16 @@ public sealed class DataDirectoryTests
         await cluster.ProposeAsync("a");
         await cluster.StopAllAsync();
         var settings = cluster.SettingsOf("m1");
-        var promise = HardStateFile.Read(Path.Combine(settings.DataDirectory, "promise"));
+        var hardState = HardStateFile.Read(Path.Combine(settings.DataDirectory, "promise"));
         var copy = Path.Combine(settings.DataDirectory, "raft", "state");
         Apply(damage, copy);
 
         await using (var log = await OpenAsync(settings))
         {
-            Assert.Equal(promise!.RaftTerm, log.Storage.RaftTerm);
+            Assert.Equal(hardState!.RaftTerm, log.Storage.RaftTerm);
         }
 
-        Assert.Equal(promise, RaftStateFile.Read(copy));
+        Assert.Equal(hardState, RaftStateFile.Read(copy));
     }
 
     [Theory]

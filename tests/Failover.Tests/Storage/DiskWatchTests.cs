@@ -54,7 +54,7 @@ public sealed class DiskWatchTests : IDisposable
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, DiskWatch.IdleChecks)]
-    public async Task An_idle_member_probes_its_disk(bool isAlone, int looks)
+    public async Task An_idle_member_probes_its_disk(bool isAlone, int checks)
     {
         using var ends = new ManualResetEventSlim();
         var tried = new TaskCompletionSource<string>();
@@ -64,7 +64,7 @@ public sealed class DiskWatchTests : IDisposable
             ends.Wait(TestContext.Current.CancellationToken);
         });
 
-        for (var i = 1; i < looks; i++)
+        for (var i = 1; i < checks; i++)
         {
             Check(watch, isAlone);
         }

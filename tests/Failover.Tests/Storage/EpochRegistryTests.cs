@@ -29,33 +29,33 @@ public sealed class EpochRegistryTests : IDisposable
     public void A_directory_that_was_not_rolled_back_accepts_every_announced_epoch()
     {
         StorageEpoch atFirst, later;
-        using (var life = new Life(Settings))
+        using (var run = new MemberRun(Settings))
         {
-            atFirst = life.Mark;
-            life.WriteAgain();
-            later = life.Mark;
+            atFirst = run.Epoch;
+            run.WriteAgain();
+            later = run.Epoch;
         }
 
-        using var next = new Life(Settings);
+        using var next = new MemberRun(Settings);
 
-        Assert.True(next.IsToldOf(atFirst));
-        Assert.True(next.IsToldOf(later));
-        Assert.True(next.IsToldOf(default));
-        Assert.True(next.Mark.Number > later.Number);
+        Assert.True(next.Accepts(atFirst));
+        Assert.True(next.Accepts(later));
+        Assert.True(next.Accepts(default));
+        Assert.True(next.Epoch.Number > later.Number);
         Assert.Null(next.Failure);
     }
 
     [Fact]
     public void The_newest_epoch_is_announced_again_until_it_is_acknowledged()
     {
-        using var life = new Life(Settings);
-        Assert.Equal(["m2", "m3"], life.Book.FindUnacknowledged(Members.Keys));
+        using var run = new MemberRun(Settings);
+        Assert.Equal(["m2", "m3"], run.Registry.FindUnacknowledged(Members.Keys));
 
-        Assert.True(life.IsToldOf(life.Mark));
-        Assert.Equal(["m3"], life.Book.FindUnacknowledged(Members.Keys));
+        Assert.True(run.Accepts(run.Epoch));
+        Assert.Equal(["m3"], run.Registry.FindUnacknowledged(Members.Keys));
 
-        life.WriteAgain();
-        Assert.Equal(["m2", "m3"], life.Book.FindUnacknowledged(Members.Keys));
+        run.WriteAgain();
+        Assert.Equal(["m2", "m3"], run.Registry.FindUnacknowledged(Members.Keys));
     }
 
     [Fact]
@@ -64,33 +64,33 @@ public sealed class EpochRegistryTests : IDisposable
         var backup = Backup(beyond: 3, out var remembered);
         Restore(backup);
 
-        using (var restored = new Life(Settings))
+        using (var restored = new MemberRun(Settings))
         {
-            Assert.False(restored.IsToldOf(remembered));
-            Assert.False(restored.IsToldOf(default));
+            Assert.False(restored.Accepts(remembered));
+            Assert.False(restored.Accepts(default));
             AssertNames("m2", restored.Failure);
         }
 
-        AssertNames("m2", Assert.Throws<DataDirectoryException>(() => new Life(Settings)));
+        AssertNames("m2", Assert.Throws<DataDirectoryException>(() => new MemberRun(Settings)));
     }
 
     [Fact]
     public void Epochs_received_before_the_directory_opened_are_checked_before_any_Raft_state_is_persisted()
     {
         var backup = Backup(beyond: 3, out var remembered);
-        using (var original = new Life(Settings, toldBefore: remembered))
+        using (var original = new MemberRun(Settings, receivedEarlier: remembered))
         {
             Assert.Null(original.Failure);
-            Assert.Equal(["m2", "m3"], original.Book.FindUnacknowledged(Members.Keys)); // Its start wrote another mark.
+            Assert.Equal(["m2", "m3"], original.Registry.FindUnacknowledged(Members.Keys)); // Its start wrote another mark.
         }
 
         Restore(backup);
-        using (var restored = new Life(Settings, toldBefore: remembered))
+        using (var restored = new MemberRun(Settings, receivedEarlier: remembered))
         {
             AssertNames("m2", restored.Failure);
         }
 
-        AssertNames("m2", Assert.Throws<DataDirectoryException>(() => new Life(Settings)));
+        AssertNames("m2", Assert.Throws<DataDirectoryException>(() => new MemberRun(Settings)));
     }
 
     [Theory]
@@ -99,21 +99,21 @@ public sealed class EpochRegistryTests : IDisposable
     public void An_epoch_that_arrives_between_two_logs_is_checked_if_it_is_for_the_next_voter_set(long arrivesIn, bool isOutdated)
     {
         var generation = 1L;
-        var book = TestEpochs.Create(() => generation);
+        var registry = TestEpochs.Create(() => generation);
         using (var first = DataDirectory.Open(Settings))
         {
-            book.Open(first, _ => { });
-            book.Close();
+            registry.Open(first, _ => { });
+            registry.Close();
         }
 
         generation = arrivesIn;
-        book.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
+        registry.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
 
         generation = 2;
         using var next = DataDirectory.Open(Settings with { DataDirectory = _root.PathOf("next") });
         Exception? failure = null;
-        book.Open(next, error => failure = error);
-        book.Close();
+        registry.Open(next, error => failure = error);
+        registry.Close();
 
         Assert.Equal(isOutdated, failure is DataDirectoryException);
     }
@@ -123,13 +123,13 @@ public sealed class EpochRegistryTests : IDisposable
     {
         var backup = Backup(beyond: 1, out var remembered);
         Restore(backup);
-        using var restored = new Life(Settings);
-        while (restored.Mark.Number <= remembered.Number)
+        using var restored = new MemberRun(Settings);
+        while (restored.Epoch.Number <= remembered.Number)
         {
             restored.WriteAgain();
         }
 
-        Assert.False(restored.IsToldOf(remembered));
+        Assert.False(restored.Accepts(remembered));
     }
 
     [Fact]
@@ -138,57 +138,57 @@ public sealed class EpochRegistryTests : IDisposable
         Backup(beyond: 0, out var remembered);
         Directory.Delete(Settings.DataDirectory, recursive: true);
 
-        using var emptied = new Life(Settings);
+        using var emptied = new MemberRun(Settings);
 
-        Assert.False(emptied.IsToldOf(remembered));
+        Assert.False(emptied.Accepts(remembered));
         AssertNames("m2", emptied.Failure);
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_rejoining_member_is_trusted_once(bool wasRefusedBefore)
+    public void A_rejoining_member_is_trusted_once(bool wasRejectedBefore)
     {
         Backup(beyond: 5, out var remembered);
         Directory.Delete(Settings.DataDirectory, recursive: true);
-        if (wasRefusedBefore)
+        if (wasRejectedBefore)
         {
-            using var refused = new Life(Settings);
-            Assert.False(refused.IsToldOf(remembered));
+            using var refused = new MemberRun(Settings);
+            Assert.False(refused.Accepts(remembered));
         }
 
         Directory.CreateDirectory(Settings.DataDirectory);
         File.WriteAllText(Rejoin, "");
-        using (var rejoining = new Life(Settings))
+        using (var rejoining = new MemberRun(Settings))
         {
             // Different peers know different epochs.
-            Assert.True(rejoining.IsToldOf(remembered with { Number = remembered.Number - 2 }));
-            Assert.True(rejoining.IsToldOf(remembered));
-            Assert.True(rejoining.Mark.Number > remembered.Number);
+            Assert.True(rejoining.Accepts(remembered with { Number = remembered.Number - 2 }));
+            Assert.True(rejoining.Accepts(remembered));
+            Assert.True(rejoining.Epoch.Number > remembered.Number);
             Assert.False(File.Exists(Rejoin));
         }
 
         Directory.Delete(Settings.DataDirectory, recursive: true);
-        using var emptiedAgain = new Life(Settings);
-        Assert.False(emptiedAgain.IsToldOf(remembered));
+        using var emptiedAgain = new MemberRun(Settings);
+        Assert.False(emptiedAgain.Accepts(remembered));
     }
 
     [Fact]
     public void A_rejected_member_that_rejoins_peers_without_later_epochs_starts_normally_afterwards()
     {
         Restore(Backup(beyond: 3, out var remembered));
-        using (var refused = new Life(Settings))
+        using (var refused = new MemberRun(Settings))
         {
-            refused.IsToldOf(remembered);
+            refused.Accepts(remembered);
         }
 
         File.WriteAllText(Rejoin, "");
-        using (var rejoining = new Life(Settings))
+        using (var rejoining = new MemberRun(Settings))
         {
-            Assert.True(rejoining.IsToldOf(default));
+            Assert.True(rejoining.Accepts(default));
         }
 
-        using var next = new Life(Settings);
+        using var next = new MemberRun(Settings);
         Assert.Null(next.Failure);
     }
 
@@ -199,41 +199,41 @@ public sealed class EpochRegistryTests : IDisposable
         Directory.Delete(Settings.DataDirectory, recursive: true);
         Directory.CreateDirectory(Settings.DataDirectory);
         File.WriteAllText(Rejoin, "");
-        new Life(Settings).Dispose();
+        new MemberRun(Settings).Dispose();
 
-        using var rejoining = new Life(Settings);
+        using var rejoining = new MemberRun(Settings);
 
-        Assert.True(rejoining.IsToldOf(remembered));
+        Assert.True(rejoining.Accepts(remembered));
     }
 
     [Fact]
     public void Epochs_older_than_the_retained_ones_are_accepted()
     {
-        using var life = new Life(Settings);
-        var first = life.Mark;
+        using var run = new MemberRun(Settings);
+        var first = run.Epoch;
         for (var times = 1; times <= 40; times++)
         {
-            life.WriteAgain();
+            run.WriteAgain();
         }
 
-        Assert.True(life.IsToldOf(first with { Id = Guid.NewGuid() }));
-        Assert.False(life.IsToldOf(life.Mark with { Id = Guid.NewGuid() }));
+        Assert.True(run.Accepts(first with { Id = Guid.NewGuid() }));
+        Assert.False(run.Accepts(run.Epoch with { Id = Guid.NewGuid() }));
     }
 
     [Fact]
     public void Peer_epochs_survive_a_restart_and_never_decrease()
     {
         var (older, newer) = (new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()));
-        using (var life = new Life(Settings))
+        using (var run = new MemberRun(Settings))
         {
-            life.Book.Receive("m3", new EpochExchange(newer, default, default));
-            life.Book.Receive("m3", new EpochExchange(older, default, newer));
+            run.Registry.Receive("m3", new EpochExchange(newer, default, default));
+            run.Registry.Receive("m3", new EpochExchange(older, default, newer));
         }
 
-        using var next = new Life(Settings);
+        using var next = new MemberRun(Settings);
 
-        Assert.Equal(newer, next.Book.For("m3").Receiver);
-        Assert.Equal(default, next.Book.For("m2").Receiver);
+        Assert.Equal(newer, next.Registry.For("m3").Receiver);
+        Assert.Equal(default, next.Registry.For("m2").Receiver);
     }
 
     [Fact]
@@ -241,43 +241,43 @@ public sealed class EpochRegistryTests : IDisposable
     {
         var (before, copy, later) = (
             new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()));
-        using var life = new Life(Settings);
-        life.Book.Receive("m3", new EpochExchange(before, default, default));
+        using var run = new MemberRun(Settings);
+        run.Registry.Receive("m3", new EpochExchange(before, default, default));
 
         // A restored copy that wrote more often before it was detected, and whose response may be lost.
-        life.Book.Receive("m3", new EpochExchange(copy, default, default));
-        Assert.Equal(before, life.Book.For("m3").Receiver);
+        run.Registry.Receive("m3", new EpochExchange(copy, default, default));
+        Assert.Equal(before, run.Registry.For("m3").Receiver);
 
-        life.Book.Receive("m3", new EpochExchange(later, default, before));
-        Assert.Equal(later, life.Book.For("m3").Receiver);
+        run.Registry.Receive("m3", new EpochExchange(later, default, before));
+        Assert.Equal(later, run.Registry.For("m3").Receiver);
     }
 
     [Fact]
     public void An_epoch_known_to_peers_is_acknowledged_if_this_member_had_it()
     {
-        using var life = new Life(Settings);
-        var mark = life.Mark;
-        Assert.Equal(default, life.Book.For("m2").Acknowledged);
+        using var run = new MemberRun(Settings);
+        var epoch = run.Epoch;
+        Assert.Equal(default, run.Registry.For("m2").Acknowledged);
 
-        life.IsToldOf(mark);
-        Assert.Equal(mark, life.Book.For("m2").Acknowledged);
+        run.Accepts(epoch);
+        Assert.Equal(epoch, run.Registry.For("m2").Acknowledged);
 
-        life.IsToldOf(mark with { Id = Guid.NewGuid() });
-        Assert.Equal(default, life.Book.For("m2").Acknowledged);
+        run.Accepts(epoch with { Id = Guid.NewGuid() });
+        Assert.Equal(default, run.Registry.For("m2").Acknowledged);
     }
 
     [Fact]
     public void Corrupted_peer_epochs_do_not_prevent_the_start()
     {
-        using (var life = new Life(Settings))
+        using (var run = new MemberRun(Settings))
         {
-            life.Book.Receive("m3", new EpochExchange(new StorageEpoch(9, Guid.NewGuid()), default, default));
+            run.Registry.Receive("m3", new EpochExchange(new StorageEpoch(9, Guid.NewGuid()), default, default));
         }
 
         File.WriteAllText(Path.Combine(Settings.DataDirectory, "peers"), "{}");
 
-        using var next = new Life(Settings);
-        Assert.Equal(default, next.Book.For("m3").Receiver);
+        using var next = new MemberRun(Settings);
+        Assert.Equal(default, next.Registry.For("m3").Receiver);
     }
 
     public void Dispose() => _root.Dispose();
@@ -286,8 +286,8 @@ public sealed class EpochRegistryTests : IDisposable
     private string Backup(int beyond, out StorageEpoch remembered)
     {
         var backup = _root.PathOf("backup");
-        using var life = new Life(Settings);
-        life.WriteAgain();
+        using var run = new MemberRun(Settings);
+        run.WriteAgain();
         Directory.CreateDirectory(backup);
         foreach (var file in new[] { "member", "progress" })
         {
@@ -296,10 +296,10 @@ public sealed class EpochRegistryTests : IDisposable
 
         for (var number = 0; number < beyond; number++)
         {
-            life.WriteAgain();
+            run.WriteAgain();
         }
 
-        remembered = life.Mark;
+        remembered = run.Epoch;
         return backup;
     }
 
@@ -311,39 +311,39 @@ public sealed class EpochRegistryTests : IDisposable
 
     private void AssertNames(string member, Exception? error)
     {
-        var refusal = Assert.IsType<DataDirectoryException>(error);
-        Assert.Contains(Settings.DataDirectory, refusal.Message, StringComparison.Ordinal);
-        Assert.Contains($"member '{member}' has recorded a newer storage epoch", refusal.Message, StringComparison.Ordinal);
-        Assert.Contains("replace-a-lost-data-directory", refusal.Message, StringComparison.Ordinal);
+        var rejection = Assert.IsType<DataDirectoryException>(error);
+        Assert.Contains(Settings.DataDirectory, rejection.Message, StringComparison.Ordinal);
+        Assert.Contains($"member '{member}' has recorded a newer storage epoch", rejection.Message, StringComparison.Ordinal);
+        Assert.Contains("replace-a-lost-data-directory", rejection.Message, StringComparison.Ordinal);
     }
 
     /// <summary>One run of the member, limited to its data directory.</summary>
-    private sealed class Life : IDisposable
+    private sealed class MemberRun : IDisposable
     {
         private readonly DataDirectory _directory;
 
-        public Life(ConsensusSettings settings, StorageEpoch toldBefore = default)
+        public MemberRun(ConsensusSettings settings, StorageEpoch receivedEarlier = default)
         {
-            Assert.True(IsToldOf(toldBefore));
+            Assert.True(Accepts(receivedEarlier));
             _directory = DataDirectory.Open(settings);
-            Book.Open(_directory, error => Failure ??= error);
+            Registry.Open(_directory, error => Failure ??= error);
         }
 
-        public EpochRegistry Book { get; } = TestEpochs.Create();
+        public EpochRegistry Registry { get; } = TestEpochs.Create();
 
         public Exception? Failure { get; private set; }
 
-        public StorageEpoch Mark => Book.For("m2").Sender;
+        public StorageEpoch Epoch => Registry.For("m2").Sender;
 
         public void WriteAgain() => _directory.UpdateRecord(record => record);
 
         /// <summary>Whether the member continues when m2 reports this epoch for it.</summary>
-        public bool IsToldOf(StorageEpoch remembered) =>
-            Book.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Accepted;
+        public bool Accepts(StorageEpoch remembered) =>
+            Registry.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Accepted;
 
         public void Dispose()
         {
-            Book.Close();
+            Registry.Close();
             _directory.Dispose();
         }
     }

@@ -13,18 +13,18 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
     public Task A_file_in_place_of_the_directory_is_reported()
     {
         File.WriteAllText(Path.Combine(Root, "file"), "");
-        return AssertRefusedAsync(Path.Combine(Root, "file"), "file");
+        return AssertRejectedAsync(Path.Combine(Root, "file"), "file");
     }
 
     [Fact]
     public Task A_file_in_place_of_a_parent_directory_is_reported()
     {
         File.WriteAllText(Path.Combine(Root, "file"), "");
-        return AssertRefusedAsync(Path.Combine(Root, "file", "n1"), "file");
+        return AssertRejectedAsync(Path.Combine(Root, "file", "n1"), "file");
     }
 
     [Fact]
-    public Task A_name_that_is_too_long_is_reported() => AssertRefusedAsync(Path.Combine(Root, new string('n', 300)), "too long");
+    public Task A_name_that_is_too_long_is_reported() => AssertRejectedAsync(Path.Combine(Root, new string('n', 300)), "too long");
 
     [Theory]
     [InlineData("lock")]
@@ -35,7 +35,7 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
         // Provokes the same error as a missing permission, which cannot be set up if the test runs as root.
         var directory = Path.Combine(Root, "n1");
         Directory.CreateDirectory(Path.Combine(directory, name));
-        return AssertRefusedAsync(directory, Path.Combine(directory, name));
+        return AssertRejectedAsync(directory, Path.Combine(directory, name));
     }
 
     [Theory]
@@ -47,13 +47,13 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
         var directory = Path.Combine(Root, "n1");
         Directory.CreateDirectory(directory);
         File.CreateSymbolicLink(Path.Combine(directory, name), "/dev/full");
-        return AssertRefusedAsync(directory, "space");
+        return AssertRejectedAsync(directory, "space");
     }
 
     [Fact]
-    public Task A_nearly_full_disk_is_reported() => AssertRefusedAsync(Path.Combine(Root, "n1"), "its disk has 3 KiB left", _ => 3 * 1024);
+    public Task A_nearly_full_disk_is_reported() => AssertRejectedAsync(Path.Combine(Root, "n1"), "its disk has 3 KiB left", _ => 3 * 1024);
 
-    private async Task AssertRefusedAsync(string directory, string reason, Func<string, long>? freeSpace = null)
+    private async Task AssertRejectedAsync(string directory, string reason, Func<string, long>? freeSpace = null)
     {
         var error = await Assert.ThrowsAsync<DataDirectoryException>(() => OpenAsync(directory, freeSpace));
         Assert.Equal(directory, error.Directory);

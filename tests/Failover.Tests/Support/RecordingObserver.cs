@@ -36,11 +36,11 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
     public void OnCoordinatorChanged(string? member) => Record($"coordinator {member ?? "-"}", () => Coordinator = member);
 
     /// <summary>The members whose Raft terms were rejected.</summary>
-    public ConcurrentQueue<string> RefusedTerms { get; } = [];
+    public ConcurrentQueue<string> RejectedTerms { get; } = [];
 
     public void OnRaftTermRefused(string member)
     {
-        RefusedTerms.Enqueue(member);
+        RejectedTerms.Enqueue(member);
         Changed.Raise();
     }
 

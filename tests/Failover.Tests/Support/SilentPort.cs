@@ -6,15 +6,15 @@ namespace Failover.Tests;
 /// <summary>A port whose connection attempts hang, unless a result is set.</summary>
 internal sealed class SilentPort : IClusterPort
 {
-    private readonly Channel<CancellationToken> _dials = Channel.CreateUnbounded<CancellationToken>();
+    private readonly Channel<CancellationToken> _attempts = Channel.CreateUnbounded<CancellationToken>();
 
-    public ChannelReader<CancellationToken> Dials => _dials.Reader;
+    public ChannelReader<CancellationToken> Attempts => _attempts.Reader;
 
     /// <summary>The token of each watch that was started.</summary>
     public List<CancellationToken> Watches { get; } = [];
 
     /// <summary>The result of each connection attempt.</summary>
-    public IFrameChannel? Answer { get; init; }
+    public IFrameChannel? Result { get; init; }
 
     /// <summary>The exception with which each connection attempt fails at once.</summary>
     public Exception? Error { get; init; }
@@ -35,7 +35,7 @@ internal sealed class SilentPort : IClusterPort
 
     public async Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
-        if (Answer is { } channel)
+        if (Result is { } channel)
         {
             return channel;
         }
@@ -45,7 +45,7 @@ internal sealed class SilentPort : IClusterPort
             connected?.Invoke();
         }
 
-        _dials.Writer.TryWrite(cancellationToken);
+        _attempts.Writer.TryWrite(cancellationToken);
         if (Error is not null)
         {
             throw Error;

@@ -13,41 +13,41 @@ public sealed class DnsTests
     private static readonly DnsEndPoint Name = new("member.test", 7101);
 
     private readonly FakeTimeProvider _clock = new();
-    private volatile TaskCompletionSource<IPAddress[]> _answer = new();
+    private volatile TaskCompletionSource<IPAddress[]> _lookup = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task A_lookup_continues_after_the_connect_gave_up_and_serves_the_next()
     {
-        var book = CreateBook();
+        var cache = CreateCache();
         using var impatient = new CancellationTokenSource();
-        var first = book.FindAsync(Name, impatient.Token).AsTask();
+        var first = cache.FindAsync(Name, impatient.Token).AsTask();
         await impatient.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
 
-        _answer.SetResult([One]);
+        _lookup.SetResult([One]);
 
-        Assert.Equal([One], await FindAsync(book));
+        Assert.Equal([One], await FindAsync(cache));
     }
 
     [Fact]
     public async Task The_last_good_result_is_used_while_a_lookup_is_pending_or_fails()
     {
-        var book = CreateBook();
-        _answer.SetResult([One]);
-        Assert.Equal([One], await FindAsync(book));
+        var cache = CreateCache();
+        _lookup.SetResult([One]);
+        Assert.Equal([One], await FindAsync(cache));
 
-        var slow = _answer = new TaskCompletionSource<IPAddress[]>();
+        var slow = _lookup = new TaskCompletionSource<IPAddress[]>();
         _clock.Advance(DnsCache.TimeToLive);
-        Assert.Equal([One], await FindAsync(book));
+        Assert.Equal([One], await FindAsync(cache));
 
         slow.SetException(new SocketException((int)SocketError.TryAgain));
-        Assert.Equal([One], await FindAsync(book));
+        Assert.Equal([One], await FindAsync(cache));
 
-        _answer = new TaskCompletionSource<IPAddress[]>();
-        _answer.SetResult([Other]);
-        for (var tries = 0; !(await FindAsync(book)).SequenceEqual([Other]); tries++)
+        _lookup = new TaskCompletionSource<IPAddress[]>();
+        _lookup.SetResult([Other]);
+        for (var tries = 0; !(await FindAsync(cache)).SequenceEqual([Other]); tries++)
         {
             Assert.True(tries < 10_000, "The new answer was never used.");
             _clock.Advance(DnsCache.TimeToLive);
@@ -58,9 +58,9 @@ public sealed class DnsTests
     [Fact]
     public async Task An_unknown_name_is_reported()
     {
-        _answer.SetException(new SocketException((int)SocketError.HostNotFound));
+        _lookup.SetException(new SocketException((int)SocketError.HostNotFound));
 
-        var error = await Assert.ThrowsAsync<SocketException>(() => FindAsync(CreateBook()));
+        var error = await Assert.ThrowsAsync<SocketException>(() => FindAsync(CreateCache()));
 
         Assert.Equal(SocketError.HostNotFound, error.SocketErrorCode);
     }
@@ -68,37 +68,37 @@ public sealed class DnsTests
     [Fact]
     public async Task A_failed_lookup_is_cached_for_a_second()
     {
-        var book = CreateBook();
-        _answer.SetException(new SocketException((int)SocketError.HostNotFound));
-        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
-        _answer = new TaskCompletionSource<IPAddress[]>();
-        _answer.SetResult([One]);
+        var cache = CreateCache();
+        _lookup.SetException(new SocketException((int)SocketError.HostNotFound));
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(cache));
+        _lookup = new TaskCompletionSource<IPAddress[]>();
+        _lookup.SetResult([One]);
 
-        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(cache));
         _clock.Advance(DnsCache.TimeToLive);
 
-        Assert.Equal([One], await FindAsync(book));
+        Assert.Equal([One], await FindAsync(cache));
     }
 
     [Fact]
     public async Task The_address_that_responded_is_tried_first_and_alone_and_a_failed_one_last()
     {
-        var book = CreateBook();
-        _answer.SetResult([One, Other]);
+        var cache = CreateCache();
+        _lookup.SetResult([One, Other]);
         Assert.Equal([[One, Other]], await GroupsAsync());
 
-        book.RecordResult(Name, One, isExpectedPeer: false);
+        cache.RecordResult(Name, One, isExpectedPeer: false);
         Assert.Equal([[Other], [One]], await GroupsAsync());
 
-        book.RecordResult(Name, Other, isExpectedPeer: true);
+        cache.RecordResult(Name, Other, isExpectedPeer: true);
         Assert.Equal([[Other], [One]], await GroupsAsync());
 
-        book.RecordResult(Name, Other, isExpectedPeer: false);
-        book.RecordResult(Name, One, isExpectedPeer: false);
+        cache.RecordResult(Name, Other, isExpectedPeer: false);
+        cache.RecordResult(Name, One, isExpectedPeer: false);
         Assert.Equal([[One, Other]], await GroupsAsync());
 
         async Task<IEnumerable<IEnumerable<IPAddress>>> GroupsAsync() =>
-            (await book.FindAsync(Name, Cancellation)).Select(group => group.Select(address => address.Address));
+            (await cache.FindAsync(Name, Cancellation)).Select(group => group.Select(address => address.Address));
     }
 
     [Fact]
@@ -141,8 +141,8 @@ public sealed class DnsTests
         }
     }
 
-    private static async Task<IEnumerable<IPAddress>> FindAsync(DnsCache book) =>
-        (await book.FindAsync(Name, Cancellation).SoonAsync()).SelectMany(group => group.Select(address => address.Address));
+    private static async Task<IEnumerable<IPAddress>> FindAsync(DnsCache cache) =>
+        (await cache.FindAsync(Name, Cancellation).SoonAsync()).SelectMany(group => group.Select(address => address.Address));
 
-    private DnsCache CreateBook() => new(_ => _answer.Task, _clock);
+    private DnsCache CreateCache() => new(_ => _lookup.Task, _clock);
 }

@@ -6,7 +6,7 @@ namespace Failover.Tests.Transport;
 /// <summary>A process that uses a member's name at another address is excluded, and does not harm that member.</summary>
 public sealed class DuplicateNameTests
 {
-    private static readonly EpochExchange Said = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), default);
+    private static readonly EpochExchange Claimed = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), default);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -32,14 +32,14 @@ public sealed class DuplicateNameTests
         await using var cluster = new PortCluster();
         await StartAsync(cluster, "a");
         await StartAsync(cluster, "b");
-        cluster.Epochs["a"].Says = cluster.Epochs["b"].Says = Said;
+        cluster.Epochs["a"].Outgoing = cluster.Epochs["b"].Outgoing = Claimed;
         var second = cluster.Create("b", options => options with { ListenEndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
 
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
 
         // Only the real member's response to the identity probe may be received.
-        Assert.All(cluster.Epochs["b"].Heard.Where(heard => heard.Member == "a" && heard.Epochs != Said), heard => Assert.Equal(default, heard.Epochs));
+        Assert.All(cluster.Epochs["b"].Received.Where(received => received.Member == "a" && received.Epochs != Claimed), received => Assert.Equal(default, received.Epochs));
     }
 
     [Fact]

@@ -82,13 +82,13 @@ public sealed class EndPointTests
     [Fact]
     public void A_version_1_response_has_no_route()
     {
-        var marks = new EpochExchange { Bootstrap = BootstrapReport.NotReported };
-        var answer = new HandshakeResponse(
-            ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
-        Assert.Equal(answer, HandshakeResponse.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));
+        var epochs = new EpochExchange { Bootstrap = BootstrapReport.NotReported };
+        var response = new HandshakeResponse(
+            ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, epochs);
+        Assert.Equal(response, HandshakeResponse.Decode(response.Versions, response.Encode().AsSpan(WireHeader.Size)));
 
-        var said = answer with { Route = "10.0.0.1:40001 10.0.0.2:7400" };
-        Assert.Equal(said, HandshakeResponse.Decode(said.Versions, said.Encode().AsSpan(WireHeader.Size)));
+        var withRoute = response with { Route = "10.0.0.1:40001 10.0.0.2:7400" };
+        Assert.Equal(withRoute, HandshakeResponse.Decode(withRoute.Versions, withRoute.Encode().AsSpan(WireHeader.Size)));
     }
 
     /// <summary>A port without a listener that the system does not reassign during a test.</summary>

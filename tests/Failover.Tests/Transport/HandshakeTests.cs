@@ -61,12 +61,12 @@ public sealed class HandshakeTests
     [Theory]
     [InlineData("GET / HTTP/1.1\r\n\r\n")]
     [InlineData("FOV! is what a port says, not a peer")]
-    public async Task A_peer_that_does_not_use_the_protocol_is_disconnected(string greeting)
+    public async Task A_peer_that_does_not_use_the_protocol_is_disconnected(string firstBytes)
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
 
-        await peer.SendAsync(System.Text.Encoding.ASCII.GetBytes(greeting));
+        await peer.SendAsync(System.Text.Encoding.ASCII.GetBytes(firstBytes));
 
         await peer.ReadEndAsync();
         await cluster.Log.WaitForAsync(3010, "does not use Failover's cluster protocol");

@@ -33,7 +33,7 @@ public sealed class HistoryTests : IAsyncDisposable
     {
         var a = await StartAsync("a", "root");
         var b = await StartAsync("b", ClusterHistory.Branch("other", 100, "a"));
-        _cluster.Epochs["a"].Says = _cluster.Epochs["b"].Says = new EpochExchange(
+        _cluster.Epochs["a"].Outgoing = _cluster.Epochs["b"].Outgoing = new EpochExchange(
             new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default);
 
         await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation));
@@ -41,7 +41,7 @@ public sealed class HistoryTests : IAsyncDisposable
         await a.ProbeAsync("b", Cancellation);
 
         Assert.Contains("another history", error.Message, StringComparison.Ordinal);
-        Assert.All(_cluster.Epochs["a"].Heard.Concat(_cluster.Epochs["b"].Heard), heard => Assert.Equal(default, heard.Epochs));
+        Assert.All(_cluster.Epochs["a"].Received.Concat(_cluster.Epochs["b"].Received), received => Assert.Equal(default, received.Epochs));
         Assert.Null(a.Options.History.Abandonment);
         Assert.Null(b.Options.History.Abandonment);
     }

@@ -92,13 +92,13 @@ public sealed class InMemoryNetworkTests
         _network.Cut("b", "a"); // One way is enough: no answer comes back.
         using var cancellation = new CancellationTokenSource();
         var cancelled = _network.For("a").ConnectAsync(_network.AddressOf("b"), cancellation.Token).AsTask();
-        var patient = ConnectAsync("a", "b");
+        var waiting = ConnectAsync("a", "b");
         await cancellation.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled.SoonAsync());
-        Assert.False(patient.IsCompleted);
+        Assert.False(waiting.IsCompleted);
         _network.Heal();
-        Assert.NotNull(await patient.SoonAsync());
+        Assert.NotNull(await waiting.SoonAsync());
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using Failover.Transport;
 namespace Failover.Tests.Transport;
 
 /// <summary>The peer configuration in a handshake is compatible with releases that do not send it.</summary>
-public sealed class IntroductionTests
+public sealed class PeerConfigurationTests
 {
     private static readonly PeerIdentity Sender = new(new string('m', 100), Guid.NewGuid());
 
@@ -13,8 +13,8 @@ public sealed class IntroductionTests
         var configuration = new PeerConfiguration("Orders", "n1.test:7101", "[::1]:7102");
 
         Assert.Equal(configuration, Read(new HandshakeRequest(new(1, 1), StreamKind.Probe, "test", Sender, "b", Configuration: configuration).Encode()).Configuration);
-        var answer = new HandshakeResponse(new(1, 1), ResponseCode.Accepted, Sender, 7, Configuration: configuration).Encode();
-        Assert.Equal(configuration, HandshakeResponse.Decode(new(1, 1), answer.AsSpan(WireHeader.Size)).Configuration);
+        var response = new HandshakeResponse(new(1, 1), ResponseCode.Accepted, Sender, 7, Configuration: configuration).Encode();
+        Assert.Equal(configuration, HandshakeResponse.Decode(new(1, 1), response.AsSpan(WireHeader.Size)).Configuration);
     }
 
     [Fact]

@@ -18,9 +18,9 @@ public sealed class RefusedMemberTests
         var refused = await cluster.StartAsync("a", options => options with { ClusterId = "other" });
         await cluster.StartAsync("b");
 
-        await DialInVainAsync(refused, "b", TimeSpan.FromSeconds(10));
+        await ConnectAndFailAsync(refused, "b", TimeSpan.FromSeconds(10));
 
-        Assert.InRange(cluster.Epochs["a"].Asked, 8, 20);
+        Assert.InRange(cluster.Epochs["a"].RequestCount, 8, 20);
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public sealed class RefusedMemberTests
         var a = await cluster.StartAsync("a");
         await using (await cluster.StartAsync("b", options => options with { ClusterId = "other" }))
         {
-            await DialInVainAsync(a, "b", TimeSpan.FromSeconds(5));
+            await ConnectAndFailAsync(a, "b", TimeSpan.FromSeconds(5));
         }
 
         var b = await cluster.StartAsync("b");
@@ -39,7 +39,7 @@ public sealed class RefusedMemberTests
         await a.OpenSessionAsync("b", b);
     }
 
-    private async Task DialInVainAsync(ClusterPort port, string member, TimeSpan time)
+    private async Task ConnectAndFailAsync(ClusterPort port, string member, TimeSpan time)
     {
         for (var waited = TimeSpan.Zero; waited < time; waited += RetryDelay)
         {

@@ -18,13 +18,13 @@ public sealed class StorageEpochTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b");
-        cluster.Epochs["a"].Says = OfA;
-        cluster.Epochs["b"].Says = OfB;
+        cluster.Epochs["a"].Outgoing = OfA;
+        cluster.Epochs["b"].Outgoing = OfB;
 
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
 
-        Assert.Equal(("a", OfA), Assert.Single(cluster.Epochs["b"].Heard));
-        Assert.Equal(("b", OfB), Assert.Single(cluster.Epochs["a"].Heard));
+        Assert.Equal(("a", OfA), Assert.Single(cluster.Epochs["b"].Received));
+        Assert.Equal(("b", OfB), Assert.Single(cluster.Epochs["a"].Received));
     }
 
     [Fact]
@@ -59,11 +59,11 @@ public sealed class StorageEpochTests
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
-        cluster.Epochs["a"].Says = OfA;
+        cluster.Epochs["a"].Outgoing = OfA;
 
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "other", new("b", Guid.NewGuid()), "a", Epochs: OfB));
 
         Assert.Equal(default, (await peer.ReadResponseAsync()).Epochs);
-        Assert.Empty(cluster.Epochs["a"].Heard);
+        Assert.Empty(cluster.Epochs["a"].Received);
     }
 }

@@ -71,12 +71,12 @@ internal sealed class DotNextCluster : IRaftCluster
         Array.ForEach(silenced, direction => Cut(direction.From, direction.To));
         _ports[member].Dispose();
         await log!.DisposeAsync();
-        Array.ForEach(silenced, direction => Mend(direction.From, direction.To));
+        Array.ForEach(silenced, direction => Heal(direction.From, direction.To));
     }
 
     public void Cut(string from, string to) => _network.Cut(from, to);
 
-    public void Mend(string from, string to) => _network.Mend(from, to);
+    public void Heal(string from, string to) => _network.Heal(from, to);
 
     public Task ResignAsync(string member) => _logs[member].ResignAsync(Token);
 

@@ -25,7 +25,7 @@ internal interface IRaftCluster : IAsyncDisposable
     /// <summary>Drops all messages in one direction from now on.</summary>
     void Cut(string from, string to);
 
-    void Mend(string from, string to);
+    void Heal(string from, string to);
 
     /// <summary>Makes a member resign if it leads.</summary>
     Task ResignAsync(string member);

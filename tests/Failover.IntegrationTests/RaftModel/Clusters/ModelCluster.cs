@@ -65,7 +65,7 @@ internal sealed class ModelCluster : IRaftCluster
 
     public void Cut(string from, string to) => _network.Cut(HostIdOf(from), HostIdOf(to));
 
-    public void Mend(string from, string to) => _network.Heal(HostIdOf(from), HostIdOf(to));
+    public void Heal(string from, string to) => _network.Heal(HostIdOf(from), HostIdOf(to));
 
     public Task ResignAsync(string member)
     {

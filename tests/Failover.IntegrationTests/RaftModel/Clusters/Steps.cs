@@ -126,7 +126,7 @@ internal static class Steps
     /// <summary>Partitions the members from all others, in both directions.</summary>
     public static void Isolate(this IRaftCluster cluster, params string[] members) => ForEachDirection(cluster, members, cluster.Cut);
 
-    public static void Rejoin(this IRaftCluster cluster, params string[] members) => ForEachDirection(cluster, members, cluster.Mend);
+    public static void Rejoin(this IRaftCluster cluster, params string[] members) => ForEachDirection(cluster, members, cluster.Heal);
 
     private static void ForEachDirection(IRaftCluster cluster, string[] members, Action<string, string> act)
     {

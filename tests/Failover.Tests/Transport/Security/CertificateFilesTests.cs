@@ -37,10 +37,10 @@ public sealed class CertificateFilesTests : IDisposable
     [InlineData("utf-16BE", true)]
     [InlineData("utf-16BE", false)]
     [InlineData("utf-32", true)]
-    public void Text_is_read_in_any_encoding(string name, bool hasMark)
+    public void Text_is_read_in_any_encoding(string name, bool hasBom)
     {
         var encoding = Encoding.GetEncoding(name);
-        byte[] Encode(string text) => [.. hasMark ? encoding.GetPreamble() : [], .. encoding.GetBytes(text)];
+        byte[] Encode(string text) => [.. hasBom ? encoding.GetPreamble() : [], .. encoding.GetBytes(text)];
 
         var (own, _) = CertificateFiles.ReadWithKey(
             Write("a.crt", Encode(Pem)), Write("a.key", Encode(_key.ExportPkcs8PrivateKeyPem())), password: null);
@@ -87,14 +87,14 @@ public sealed class CertificateFilesTests : IDisposable
     [InlineData(null, CertificatePart.Password)]
     [InlineData("", CertificatePart.Password)]
     [InlineData("wrong", CertificatePart.Password)]
-    public void A_missing_or_wrong_password_is_reported_as_the_cause(string? password, object? blamed)
+    public void A_missing_or_wrong_password_is_reported_as_the_cause(string? password, object? setting)
     {
         var certificate = Write("a.crt", Pem);
         var key = Write("a.key", _key.ExportEncryptedPkcs8PrivateKeyPem("secret", Encryption));
         var both = Write("a.pfx", _certificate.Export(X509ContentType.Pkcs12, "secret"));
 
-        Assert.Equal(blamed, Blamed(() => CertificateFiles.ReadWithKey(certificate, key, password)));
-        Assert.Equal(blamed, Blamed(() => CertificateFiles.ReadWithKey(both, keyPath: null, password)));
+        Assert.Equal(setting, FailingSetting(() => CertificateFiles.ReadWithKey(certificate, key, password)));
+        Assert.Equal(setting, FailingSetting(() => CertificateFiles.ReadWithKey(both, keyPath: null, password)));
     }
 
     [Fact]
@@ -109,21 +109,21 @@ public sealed class CertificateFilesTests : IDisposable
 
         Assert.Equal(
             $"Key: this key does not match the certificate in '{certificate}'.",
-            Complaint(certificate, Write("other.key", other.ExportPkcs8PrivateKeyPem())));
-        Assert.Equal("Key: contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').", Complaint(certificate, certificate));
-        Assert.Equal("Key: is missing: the certificate file contains no private key.", Complaint(certificate, null));
-        Assert.StartsWith("Key: Could not find file", Complaint(certificate, _folder.PathOf("none.key")), StringComparison.Ordinal);
+            ErrorOf(certificate, Write("other.key", other.ExportPkcs8PrivateKeyPem())));
+        Assert.Equal("Key: contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').", ErrorOf(certificate, certificate));
+        Assert.Equal("Key: is missing: the certificate file contains no private key.", ErrorOf(certificate, null));
+        Assert.StartsWith("Key: Could not find file", ErrorOf(certificate, _folder.PathOf("none.key")), StringComparison.Ordinal);
         Assert.StartsWith(
             "Key: the key uses legacy PEM encryption;",
-            Complaint(certificate, Write("old.key", "-----BEGIN EC PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END EC PRIVATE KEY-----")),
+            ErrorOf(certificate, Write("old.key", "-----BEGIN EC PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END EC PRIVATE KEY-----")),
             StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_file_without_a_certificate_is_reported_with_its_contents() => Assert.Equal(
-        "Certificate: contains no certificate, only PRIVATE KEY.", Complaint(Write("a.key", _key.ExportPkcs8PrivateKeyPem()), null));
+        "Certificate: contains no certificate, only PRIVATE KEY.", ErrorOf(Write("a.key", _key.ExportPkcs8PrivateKeyPem()), null));
 
-    private static CertificatePart? Blamed(Func<object> read)
+    private static CertificatePart? FailingSetting(Func<object> read)
     {
         try
         {
@@ -136,7 +136,7 @@ public sealed class CertificateFilesTests : IDisposable
         }
     }
 
-    private static string Complaint(string path, string? keyPath)
+    private static string ErrorOf(string path, string? keyPath)
     {
         var error = Assert.Throws<CertificateFileException>(() => CertificateFiles.ReadWithKey(path, keyPath, password: null));
         return $"{error.Part}: {error.Message}";

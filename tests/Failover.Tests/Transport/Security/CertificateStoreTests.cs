@@ -35,10 +35,10 @@ public sealed class CertificateStoreTests : IDisposable
     [Fact]
     public async Task Invalid_files_are_reported_on_the_second_check_and_the_previous_certificate_stays()
     {
-        var present = new Credentials(_authority.Issue("a"), [], [_authority.Root]);
+        var current = new Credentials(_authority.Issue("a"), [], [_authority.Root]);
         string? problem = null;
         var store = new CertificateStore(
-            () => problem is null ? present : throw new CredentialsException("Tls:Key", "/a.key", problem), _clock, _log);
+            () => problem is null ? current : throw new CredentialsException("Tls:Key", "/a.key", problem), _clock, _log);
 
         problem = "this key does not belong to the certificate.";
         await store.RefreshAsync(Accept, Cancellation);
@@ -46,35 +46,35 @@ public sealed class CertificateStoreTests : IDisposable
         await store.RefreshAsync(Accept, Cancellation);
 
         await _log.WaitForAsync(3051, "Tls:Key = '/a.key': this key does not belong to the certificate.");
-        Assert.Same(present, store.Current);
+        Assert.Same(current, store.Current);
     }
 
     [Fact]
     public async Task A_certificate_that_peers_reject_is_used_once_the_current_one_has_expired()
     {
-        var present = new Credentials(_authority.Issue(TimeSpan.FromDays(1), "a"), [], [_authority.Root]);
-        var store = new CertificateStore(() => present, _clock, _log);
-        var before = present;
+        var current = new Credentials(_authority.Issue(TimeSpan.FromDays(1), "a"), [], [_authority.Root]);
+        var store = new CertificateStore(() => current, _clock, _log);
+        var before = current;
 
-        present = new Credentials(new TestAuthority("Next").Issue("a"), [], [_authority.Root]);
-        await store.RefreshAsync(Refuse, Cancellation);
+        current = new Credentials(new TestAuthority("Next").Issue("a"), [], [_authority.Root]);
+        await store.RefreshAsync(Reject, Cancellation);
         Assert.Equal(before.Certificate, store.Current.Certificate);
         _clock.Advance(TimeSpan.FromDays(2));
-        await store.RefreshAsync(Refuse, Cancellation);
+        await store.RefreshAsync(Reject, Cancellation);
 
-        Assert.Equal(present.Certificate, store.Current.Certificate);
+        Assert.Equal(current.Certificate, store.Current.Certificate);
     }
 
     [Fact]
     public async Task A_removed_CA_is_no_longer_trusted()
     {
         var (removed, certificate) = (new TestAuthority("Removed"), _authority.Issue("a"));
-        var present = new Credentials(certificate, [], [_authority.Root, removed.Root]);
-        var store = new CertificateStore(() => present, _clock, _log);
+        var current = new Credentials(certificate, [], [_authority.Root, removed.Root]);
+        var store = new CertificateStore(() => current, _clock, _log);
         Assert.Null(store.Current.Authorities.FindProblem(removed.Issue("b"), []));
 
-        present = new Credentials(certificate, [], [_authority.Root]);
-        await store.RefreshAsync(Refuse, Cancellation);
+        current = new Credentials(certificate, [], [_authority.Root]);
+        await store.RefreshAsync(Reject, Cancellation);
 
         Assert.NotNull(store.Current.Authorities.FindProblem(removed.Issue("b"), []));
     }
@@ -83,13 +83,13 @@ public sealed class CertificateStoreTests : IDisposable
     [Fact]
     public async Task New_intermediates_are_offered_to_peers_and_used_once_they_accept_them()
     {
-        var issuer = _authority.Certify("Issuer");
+        var issuer = _authority.CreateIntermediate("Issuer");
         var certificate = issuer.Issue("a");
-        var present = new Credentials(certificate, [], [_authority.Root]);
-        var store = new CertificateStore(() => present, _clock, _log);
+        var current = new Credentials(certificate, [], [_authority.Root]);
+        var store = new CertificateStore(() => current, _clock, _log);
 
-        present = new Credentials(certificate, [issuer.Root], [_authority.Root]);
-        await store.RefreshAsync(Refuse, Cancellation);
+        current = new Credentials(certificate, [issuer.Root], [_authority.Root]);
+        await store.RefreshAsync(Reject, Cancellation);
         Assert.Empty(store.Current.Intermediates);
         await store.RefreshAsync(Accept, Cancellation);
 
@@ -98,6 +98,6 @@ public sealed class CertificateStoreTests : IDisposable
 
     private static Task<string?> Accept(Credentials credentials, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    private static Task<string?> Refuse(Credentials credentials, CancellationToken cancellationToken) =>
+    private static Task<string?> Reject(Credentials credentials, CancellationToken cancellationToken) =>
         Task.FromResult<string?>("b would refuse it.");
 }

@@ -51,22 +51,22 @@ public sealed class TlsTests
     [Theory]
     [InlineData("gone", false)]
     [InlineData("failover://test/gone", true)]
-    public async Task Only_cluster_members_receive_the_state(string name, bool isTold)
+    public async Task Only_cluster_members_receive_the_state(string name, bool receivesState)
     {
         await using var cluster = new PortCluster();
         await StartAsync(cluster, "b", CredentialsFor("failover://test/b"));
         var store = new CertificateStore(() => CredentialsFor(name), TimeProvider.System, cluster.Log);
         var gone = await cluster.StartAsync("c", options => Secure(options, store, TlsMode.Required) with { Self = "gone" });
 
-        var dial = gone.ConnectStateAsync(cluster.Addresses["b"], Cancellation).SoonAsync();
+        var attempt = gone.ConnectStateAsync(cluster.Addresses["b"], Cancellation).SoonAsync();
 
-        if (isTold)
+        if (receivesState)
         {
-            Assert.Equal("b", (await dial).Remote.Member);
+            Assert.Equal("b", (await attempt).Remote.Member);
         }
         else
         {
-            var error = await Assert.ThrowsAsync<IOException>(() => dial);
+            var error = await Assert.ThrowsAsync<IOException>(() => attempt);
             Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
         }
     }
@@ -155,13 +155,13 @@ public sealed class TlsTests
     {
         await using var cluster = new PortCluster();
         var next = new TestAuthority("Next authority");
-        var present = CredentialsFor("a");
-        var store = new CertificateStore(() => present, TimeProvider.System, cluster.Log);
+        var current = CredentialsFor("a");
+        var store = new CertificateStore(() => current, TimeProvider.System, cluster.Log);
         var a = await cluster.StartAsync("a", options => Secure(options, store, TlsMode.Required));
         var b = await StartAsync(cluster, "b", new Credentials(_authority.Issue("b"), [], [_authority.Root, next.Root]));
         var (outbound, accepted) = await a.OpenSessionAsync("b", b);
 
-        present = new Credentials(next.Issue("a"), [], [_authority.Root, next.Root]);
+        current = new Credentials(next.Issue("a"), [], [_authority.Root, next.Root]);
         await store.RefreshAsync(AcceptAll, Cancellation);
         await a.OpenSessionAsync("b", b);
 

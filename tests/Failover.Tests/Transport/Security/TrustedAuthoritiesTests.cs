@@ -25,7 +25,7 @@ public sealed class TrustedAuthoritiesTests
     [Fact]
     public void A_trusted_intermediate_CA_does_not_extend_trust_to_its_issuer()
     {
-        var (ours, theirs) = (_root.Certify("Ours"), _root.Certify("Theirs"));
+        var (ours, theirs) = (_root.CreateIntermediate("Ours"), _root.CreateIntermediate("Theirs"));
         var trusted = new TrustedAuthorities([ours.Root]);
 
         Assert.Null(trusted.FindProblem(ours.Issue("a"), []));
@@ -39,7 +39,7 @@ public sealed class TrustedAuthoritiesTests
     [Fact]
     public void A_CA_validates_certificates_issued_by_its_intermediates()
     {
-        var below = _root.Certify("Below");
+        var below = _root.CreateIntermediate("Below");
         var trusted = new TrustedAuthorities([_root.Root]);
 
         Assert.Null(trusted.FindProblem(below.Issue("a"), [below.Root]));
@@ -49,8 +49,8 @@ public sealed class TrustedAuthoritiesTests
     [Fact]
     public void A_forged_CA_with_the_same_name_in_the_chain_validates_nothing()
     {
-        var ours = _root.Certify("Ours");
-        var impostor = new TestAuthority("Root").Certify("Ours");
+        var ours = _root.CreateIntermediate("Ours");
+        var impostor = new TestAuthority("Root").CreateIntermediate("Ours");
 
         Assert.NotNull(new TrustedAuthorities([ours.Root]).FindProblem(impostor.Issue("a"), [impostor.Root]));
         Assert.NotNull(new TrustedAuthorities([_root.Root]).FindProblem(impostor.Issue("a"), [impostor.Root]));

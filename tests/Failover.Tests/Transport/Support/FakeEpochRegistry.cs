@@ -6,11 +6,11 @@ namespace Failover.Tests.Transport;
 /// <summary>Returns the epochs that a test sets, and records those that it receives.</summary>
 internal sealed class FakeEpochRegistry : IEpochRegistry
 {
-    public EpochExchange Says { get; set; }
+    public EpochExchange Outgoing { get; set; }
 
     public bool IsOutdated { get; set; }
 
-    public ConcurrentQueue<(string Member, EpochExchange Epochs)> Heard { get; } = [];
+    public ConcurrentQueue<(string Member, EpochExchange Epochs)> Received { get; } = [];
 
     /// <summary>Accepts every sender unless a test sets this.</summary>
     public SenderCheck? Senders { get; set; }
@@ -19,17 +19,17 @@ internal sealed class FakeEpochRegistry : IEpochRegistry
         Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Verified);
 
     /// <summary>How often epochs were requested, which is once for each outgoing or accepted connection.</summary>
-    public int Asked { get; private set; }
+    public int RequestCount { get; private set; }
 
     public EpochExchange For(string member)
     {
-        Asked++;
-        return Says;
+        RequestCount++;
+        return Outgoing;
     }
 
-    public EpochVerdict Receive(string member, EpochExchange marks)
+    public EpochVerdict Receive(string member, EpochExchange epochs)
     {
-        Heard.Enqueue((member, marks));
+        Received.Enqueue((member, epochs));
         return IsOutdated ? EpochVerdict.Outdated : EpochVerdict.Accepted;
     }
 }
