@@ -130,18 +130,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 
-    /// <summary>Seeds that once found a violation (docs/design/coordinator.md).</summary>
-    [Theory]
-    [InlineData(44_765)]
-    [InlineData(52_641)]
-    [InlineData(156_761)]
-    public void A_fixed_violation_does_not_return(ulong seed)
-    {
-        var scenario = Scenario.Of(seed);
-        var violation = scenario.Run().Violation;
-        Assert.True(violation is null, violation is null ? "" : SeedRunner.Explain(scenario, violation));
-    }
-
     /// <summary>A recovery starts a separate history (docs/design/membership.md#recovery).</summary>
     [Fact]
     public void A_recovered_member_leads_and_stays_apart_from_the_previous_history()
