@@ -25,10 +25,11 @@ internal sealed record ClusterSettings
             .Select(entry => (entry.Name, Address: MemberAddress.Parse(entry.Address)))
             .ToArray();
         var named = entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint);
+        var directory = options.DataDirectory;
         if (options.Join.Count > 0 || JoinRules.JoinsMembers(options))
         {
             Self = string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member;
-            DataDirectory = options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "";
+            DataDirectory = directory is null ? "" : Path.GetFullPath(directory);
             ClusterAddress = JoinRules.FindClusterAddress(options);
             InitialVoters = new VoterConfiguration(named)
             {
@@ -45,11 +46,11 @@ internal sealed record ClusterSettings
         else
         {
             Self = string.IsNullOrEmpty(options.Member) ? StandaloneMember : options.Member;
-            DataDirectory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(Self));
-            PreviousDirectory = options.DataDirectory is null && Self != StandaloneMember ? DefaultDirectory(StandaloneMember) : null;
+            DataDirectory = Path.GetFullPath(directory ?? DefaultDirectory(Self));
+            PreviousDirectory = directory is null && Self != StandaloneMember ? DefaultDirectory(StandaloneMember) : null;
             ClusterAddress = options.ClusterAddress is { } own ? MemberAddress.Parse(own).EndPoint : null;
             InitialVoters = named.Count > 0 ? new(named) : new([new(Self, new IPEndPoint(IPAddress.Loopback, 0))]);
-            IsWithoutSettings = options.Members.Count == 0 && options.DataDirectory is null;
+            IsWithoutSettings = options.Members.Count == 0 && directory is null;
         }
 
         PartitionSets = partitionSets ?? FrozenDictionary<string, PartitionSet>.Empty;
