@@ -20,6 +20,7 @@ internal static class RecordedTexts
         // Texts that wrap others.
         new("would be done: ~", "would be done: {0}"),
         new("now ~", "now {0}"),
+        new("closed: ~", "closed: {0}"),
         new("the voters are unchanged: ~", "the voter set is unchanged: {0}"),
         new("@ starts with a new data directory; ~", "{0} starts with a new data directory; {1}"),
         new("force needs a reason: @ should not lead @: ~", "force needs a reason: {0} is not eligible to lead {1}: {2}"),

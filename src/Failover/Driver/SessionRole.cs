@@ -116,7 +116,7 @@ internal sealed class SessionRole(
         if (leases.End(end.Session, end.Reason))
         {
             var (severity, name) = (Severity.Of(context.IsStopping), end.Session.ToString());
-            logger.SessionEnded(severity, name, end.Reason);
+            logger.SessionEnded(severity, name, LogText.Of(end.Reason));
             context.Feed.Signal();
         }
     }

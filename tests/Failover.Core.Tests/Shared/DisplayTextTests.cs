@@ -7,6 +7,7 @@ public sealed class DisplayTextTests
 {
     [Theory]
     [InlineData("web1#2 opened", "web1 started a new session")]
+    [InlineData("closed: it said goodbye", "closed: the member shut down")]
     [InlineData("request 7 proposes nobody: no candidate is eligible now.", "request 7 has no eligible candidate.")]
     [InlineData("n2 cannot lead e: it reports itself unfit: it said goodbye", "n2 cannot lead e: it is unhealthy: it said goodbye")]
     [InlineData("n4 got a vote; n1, n4 vote, and neither may fail", "n4 became a voter; the voters are n1, n4, and neither may fail")]
