@@ -46,6 +46,9 @@ internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndP
 
     public override long Position { get => throw new NotSupportedException(); set => throw new NotSupportedException(); }
 
+    /// <summary>Whether this side has begun to close. From then on, errors of the transport are not evidence about the peer.</summary>
+    protected bool IsClosedLocally => _closeReason is not null;
+
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         Input.AsStream().ReadAsync(buffer, cancellationToken);
 

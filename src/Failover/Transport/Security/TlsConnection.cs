@@ -97,7 +97,7 @@ internal sealed class TlsConnection : Connection
             onNoTls?.Invoke();
             throw new HandshakeException($"the TLS handshake failed: {exception.Message}");
         }
-        catch (Exception exception) when (exception is not ClosedLocallyException && CertificateProblem is null)
+        catch (Exception exception) when (exception is not ClosedLocallyException && !IsClosedLocally && CertificateProblem is null)
         {
             onNoTls?.Invoke();
             throw;
