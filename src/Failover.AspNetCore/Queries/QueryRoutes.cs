@@ -60,20 +60,21 @@ internal sealed class QueryRoutes(ManagementApi api)
         };
 
     private FailoverRoute Get(
-        string pattern, string id, string summary, Type response, Func<HttpContext, ClusterView, Task> handle) => new()
-    {
-        Method = HttpMethods.Get,
-        Pattern = pattern,
-        AccessLevel = AccessLevel.View,
-        Id = id,
-        Summary = summary,
-        Response = response,
-        Handle = (context, caller) =>
+        string pattern, string id, string summary, Type response, Func<HttpContext, ClusterView, Task> handle) =>
+        new()
         {
-            ResponseWriter.SetOutage(context.Response, api.Operations.Outage);
-            return handle(context, api.ViewFor(caller));
-        },
-    };
+            Method = HttpMethods.Get,
+            Pattern = pattern,
+            AccessLevel = AccessLevel.View,
+            Id = id,
+            Summary = summary,
+            Response = response,
+            Handle = (context, caller) =>
+            {
+                ResponseWriter.SetOutage(context.Response, api.Operations.Outage);
+                return handle(context, api.ViewFor(caller));
+            },
+        };
 
     private async Task ExplainAsync(HttpContext context, ClusterView view)
     {

@@ -97,23 +97,24 @@ internal static class HandshakeRules
 
     /// <summary>Describes a rejection for the log of the rejecting side, with the names that differ.</summary>
     public static string Explain(
-        ResponseCode code, HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) => code switch
-    {
-        ResponseCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
-        ResponseCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
-        ResponseCode.WrongMembers =>
-            $"'{request.Sender.Member}' has a voter set other than {voters.Names}: all voters must use the same set",
-        ResponseCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
-        ResponseCode.DuplicateMember when request.Sender.Member == options.Self =>
-            $"process {request.Sender.Process} also uses the name '{options.Self}'",
-        ResponseCode.DuplicateMember when request.JoinedPort is not null =>
-            $"it is joining as '{request.Sender.Member}', which is the name of a voter",
-        ResponseCode.DuplicateMember =>
-            $"another process named '{request.Sender.Member}' is running at {voters.Members[request.Sender.Member]}",
-        ResponseCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
-        ResponseCode.NotServing => $"{request.Kind} streams are not currently accepted",
-        _ => code.ToString(),
-    };
+        ResponseCode code, HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
+        code switch
+        {
+            ResponseCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
+            ResponseCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
+            ResponseCode.WrongMembers =>
+                $"'{request.Sender.Member}' has a voter set other than {voters.Names}: all voters must use the same set",
+            ResponseCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
+            ResponseCode.DuplicateMember when request.Sender.Member == options.Self =>
+                $"process {request.Sender.Process} also uses the name '{options.Self}'",
+            ResponseCode.DuplicateMember when request.JoinedPort is not null =>
+                $"it is joining as '{request.Sender.Member}', which is the name of a voter",
+            ResponseCode.DuplicateMember =>
+                $"another process named '{request.Sender.Member}' is running at {voters.Members[request.Sender.Member]}",
+            ResponseCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
+            ResponseCode.NotServing => $"{request.Kind} streams are not currently accepted",
+            _ => code.ToString(),
+        };
 
     /// <summary>Describes a rejection for the error on the rejected side.</summary>
     public static string Explain(HandshakeResponse response, string target, ClusterPortOptions options) => response.Code switch
