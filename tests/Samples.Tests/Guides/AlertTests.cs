@@ -31,7 +31,8 @@ public sealed partial class AlertTests
         var refused = await receiver.NextAsync();
         var taken = await receiver.NextAsync();
 
-        Assert.Equal(refused, taken);
+        // If the coordinator changes in between, its successor sends the same alert.
+        Assert.Equal(refused with { Member = taken.Member }, taken);
         Assert.Equal(WithoutFigures(ShownInTheGuide()), WithoutFigures(taken));
 
         // The others looked several times meanwhile.
