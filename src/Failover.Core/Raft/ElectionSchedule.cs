@@ -27,8 +27,11 @@ internal sealed class ElectionSchedule(Timing timing, TimeSpan start, Func<doubl
     /// <summary>Whether a leader's message arrived so recently that this member denies votes.</summary>
     public bool HasLiveLeader(TimeSpan now, ElectionTimeouts timeouts) => _leaderMessageAt is { } at && timeouts.IsLeaderLive(now - at);
 
+    /// <summary>The whole wait before the next scheduled campaign.</summary>
+    public TimeSpan Delay(ElectionTimeouts timeouts) => timeouts.Scale(_delay);
+
     /// <summary>The time until the next scheduled campaign; zero or negative if it is due.</summary>
-    public TimeSpan UntilCampaign(TimeSpan now, ElectionTimeouts timeouts) => timeouts.Scale(_delay) - (now - _scheduledAt);
+    public TimeSpan UntilCampaign(TimeSpan now, ElectionTimeouts timeouts) => Delay(timeouts) - (now - _scheduledAt);
 
     /// <summary>Whether that leader is being replaced, so that its late messages do not count, even after a failed campaign.</summary>
     public bool Replaces(long raftTerm, TimeSpan now) =>

@@ -3,9 +3,18 @@ namespace Failover.Raft;
 /// <summary>The response to a Raft request. The verdict's numeric values are part of the wire format.</summary>
 /// <remarks>
 /// Only a candidate can receive a Raft term that is lower than its request's. <c>LastIndex</c> is the responder's last entry, if its log
-/// did not match.
+/// did not match. For a denied vote it holds the reason, which earlier releases leave at 0 and ignore.
 /// </remarks>
-internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0);
+internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0)
+{
+    /// <summary>The meaning of this response to a vote request.</summary>
+    public VoteResult VoteResult => Verdict != RaftVerdict.No ? VoteResult.Granted
+        : LastIndex is > 0 and <= (long)VoteResult.NoResponse ? (VoteResult)LastIndex
+        : VoteResult.Denied;
+
+    public static RaftResponse ToVote(long raftTerm, VoteResult result) =>
+        result == VoteResult.Granted ? new(raftTerm, RaftVerdict.Yes) : new(raftTerm, RaftVerdict.No, (long)result);
+}
 
 /// <summary>The result of a Raft request.</summary>
 internal enum RaftVerdict : byte

@@ -69,10 +69,6 @@ internal static partial class ConsensusLogMessages
         "{Path} could not be written; the recorded storage epochs of the other members are lost if this process exits now")]
     public static partial void PeersNotWritten(this ILogger logger, string path, Exception error);
 
-    [LoggerMessage(4009, LogLevel.Information,
-        "Coordinator {Coordinator} of Raft term {RaftTerm} is gone; this member campaigns to replace it")]
-    public static partial void CampaigningEarly(this ILogger logger, string coordinator, long raftTerm);
-
     [LoggerMessage(4010, LogLevel.Warning,
         "This member resigned as coordinator: its driver thread has been blocked for {BusyFor}. Check for a blocking log provider or " +
         "metrics listener, and whether the machine is overloaded")]

@@ -34,8 +34,8 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// </summary>
     /// <param name="coordinator">The lost coordinator. The call is ignored if that is this member.</param>
     /// <param name="raftTerm">
-    /// The Raft term in which it coordinated, or null for the last one in which this member saw it lead. The call is ignored if that term
-    /// has ended.
+    /// The Raft term from which it has resigned, or null if it has crashed in the last one in which this member saw it lead. The call is
+    /// ignored if that term has ended.
     /// </param>
     /// <param name="rank">The number of members that campaign before this one.</param>
     void ReplaceCoordinator(string coordinator, long? raftTerm, int rank);

@@ -37,6 +37,7 @@ public sealed class EarlyElectionTests
         await (crashes ? cluster.CrashAsync(coordinator) : cluster.StopAsync(coordinator));
         await cluster.AllKnowCoordinatorAsync(name => name != coordinator);
 
-        Assert.Contains(events.Of(EarlyCampaign), text => text.StartsWith($"Coordinator {coordinator} of Raft term ", StringComparison.Ordinal));
+        var detection = await events.WaitForAsync(EarlyCampaign, crashes ? "(Crashed)" : "(Resigned)");
+        Assert.StartsWith($"Coordinator {coordinator} of Raft term ", detection, StringComparison.Ordinal);
     }
 }

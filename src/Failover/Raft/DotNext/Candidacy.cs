@@ -5,6 +5,8 @@ namespace Failover.Raft;
 /// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
 internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
 {
+    private const string Superseded = "Superseded";
+
     /// <summary>
     /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
     /// </summary>
@@ -32,17 +34,24 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
     /// </remarks>
     public async Task<bool> ElectAsync(Ballot ballot, CancellationToken token)
     {
-        var isRepeated = WasVictoryDiscarded(ballot);
+        var isRepeated = false;
+        if (!_hasLed && _won is { } won)
+        {
+            var reason = WhyDiscarded(won, ballot);
+            node.Trace.OnVictoryDiscarded(won.RaftTerm, reason);
+            isRepeated = reason != Superseded;
+        }
+
         _won = null;
         if (isRepeated)
         {
-            return await RunAsync(ballot, needsPreVote: false, token).ConfigureAwait(false);
+            return await RunAsync(ballot, TimeSpan.Zero, needsPreVote: false, token).ConfigureAwait(false);
         }
 
         while (await Turn.WaitAsync(token).ConfigureAwait(false) && IsCurrent(ballot))
         {
             // Pre-vote first: a real vote would pull followers away from a live leader.
-            var isElected = await RunAsync(ballot, needsPreVote: !timer.IsLeaderGone, token).ConfigureAwait(false);
+            var isElected = await RunAsync(ballot, timer.Delay, needsPreVote: !timer.IsLeaderGone, token).ConfigureAwait(false);
 
             // DotNext forgets the leader after a failed campaign, so it is not notified if that leader has turned out to be alive.
             if (isElected || !timer.HasLiveLeader)
@@ -70,20 +79,26 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
     /// DotNext discards a victory if a late message restarted its timer during the campaign, or if its short timer expired before it had
     /// counted the votes. A member that has voted for another since, or follows a new leader, has won nothing.
     /// </summary>
-    private bool WasVictoryDiscarded(Ballot next) =>
-        !_hasLed
-        && _won is { } won
-        && (won.RaftTerm == next.RaftTerm || (won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(voters.Self))));
+    private string WhyDiscarded(Ballot won, Ballot next) =>
+        won.RaftTerm == next.RaftTerm ? "LateMessage"
+        : won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(voters.Self)) ? "CountTimedOut"
+        : Superseded;
 
     private bool IsCurrent(Ballot ballot) => ballot.RaftTerm == node.Log.RaftTerm + 1 && ballot.LastIndex == node.Log.LastEntryIndex;
 
-    private async Task<bool> RunAsync(Ballot ballot, bool needsPreVote, CancellationToken token)
+    private async Task<bool> RunAsync(Ballot ballot, TimeSpan waited, bool needsPreVote, CancellationToken token)
     {
         var version = timer.Version;
         var outcome = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            if (!node.MayCampaign || (needsPreVote && !await HasVotesAsync(ballot, isPreVote: true, token).ConfigureAwait(false)))
+            if (!node.MayCampaign)
+            {
+                return false;
+            }
+
+            node.Trace.OnCampaign(ballot.RaftTerm, waited);
+            if (needsPreVote && !await HasVotesAsync(ballot, isPreVote: true, token).ConfigureAwait(false))
             {
                 return false;
             }

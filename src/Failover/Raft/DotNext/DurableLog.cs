@@ -65,6 +65,11 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
     public bool HasVotedFor(in ClusterMemberId member) => _hardState.HasVotedFor(member);
 
+    /// <inheritdoc cref="HardStateStore.MayVoteFor"/>
+    public bool MayVoteFor(in ClusterMemberId member) => _hardState.MayVoteFor(member);
+
+    public long LastEntryTerm => Volatile.Read(ref _lastTerm);
+
     /// <summary>How long a flush takes on this disk.</summary>
     public TimeSpan FlushTime => _hardState.Clock.Typical;
 

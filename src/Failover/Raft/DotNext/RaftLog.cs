@@ -165,7 +165,7 @@ internal sealed class RaftLog : IReplicatedLog
     {
         if (_member is { } member)
         {
-            await member.Node.ResignLocallyAsync(cancellationToken).ConfigureAwait(false);
+            await member.Node.ResignLocallyAsync(ResignationReason.Requested, cancellationToken).ConfigureAwait(false);
             await member.Leadership.SettleAsync().ConfigureAwait(false);
         }
     }
@@ -180,7 +180,8 @@ internal sealed class RaftLog : IReplicatedLog
             && ended == RaftTerm
             && member.Timer.OnLeaderLost(ended, rank))
         {
-            _logger.CampaigningEarly(coordinator, ended);
+            var trigger = raftTerm is null ? CampaignTrigger.Crashed : CampaignTrigger.Resigned;
+            member.Node.Trace.OnLeaderLost(coordinator, ended, trigger, rank, member.Timer.Delay);
             member.Heartbeats.Wake();
         }
     }
@@ -205,6 +206,7 @@ internal sealed class RaftLog : IReplicatedLog
         }
 
         var voters = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
+        var queued = Add(new QueuedLogger(_logger, _time));
         var timer = new ElectionTimer(_settings.Timing, _backoff, () => storage.FlushTime, _time)
         {
             MayHaveSlowerLeader = () => _observer.MayHaveSlowerCoordinator,
@@ -217,7 +219,9 @@ internal sealed class RaftLog : IReplicatedLog
         var links = voters.Others.ToDictionary(
             member => member, member => Add(new MemberLink(member, _port, _settings, () => timer.Timeouts.Response, _time)));
         var inbound = new InboundChannels(links.Values, _time);
-        var node = new RaftNode(voters, links.Values, timer, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
+        var trace = new ElectionTrace(voters, queued, _time);
+        var node = new RaftNode(
+            voters, links.Values, timer, trace, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
         {
             AuditTrail = storage,
         };
@@ -226,7 +230,7 @@ internal sealed class RaftLog : IReplicatedLog
         Add(node);
         var driver = Watch(() => _observer.BusySince);
         var heartbeats = Add(
-            new HeartbeatLoop(node, timer, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+            new HeartbeatLoop(node, timer, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, queued));
         heartbeats.Start();
 
         // Set before the node starts, because the observer may call back as soon as this member leads.

@@ -21,6 +21,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     private volatile bool _isStalled;
 
     private bool _wasIdle;
+    private long _announcedTerm;
 
     /// <inheritdoc />
     event Action<ClusterMemberStatusChangedEventArgs>? IClusterMember.MemberStatusChanged
@@ -66,6 +67,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         }
 
         var (number, request) = progress.NextHeartbeat(name, node.Log.LastCommittedEntryIndex);
+        TraceFirstRequest(progress.RaftTerm);
         link!.Send(request, response => OnHeartbeatResponse(progress, number, response));
     }
 
@@ -134,6 +136,14 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             () => InstallAsync(progress, (StoredSnapshot)snapshot, token),
             new() { Term = term, Value = HeartbeatResult.Replicated },
             token);
+    }
+
+    private void TraceFirstRequest(long raftTerm)
+    {
+        if (link!.IsOpen && Interlocked.Exchange(ref _announcedTerm, raftTerm) != raftTerm)
+        {
+            node.Trace.OnFirstHeartbeatSent(name, raftTerm);
+        }
     }
 
     private void OnHeartbeatResponse(ProgressTracker progress, long number, RaftResponse response)
@@ -330,6 +340,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         _isStalled = true;
         await node.PrepareAsync(token).ConfigureAwait(false);
         var number = progress.NextRequest();
+        TraceFirstRequest(progress.RaftTerm);
         var response = await link!.SendAsync(request, limit: null, token).ConfigureAwait(false);
         node.OnResponse(progress, name, number, response);
         _isStalled = false;

@@ -15,6 +15,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 {
     private readonly VoterSet _voters;
     private readonly ElectionTimer _timer;
+    private readonly VoteResponder _responder;
     private readonly RaftTermGuard _terms;
     private readonly FatalError _failure;
     private readonly Func<bool> _mayCampaign;
@@ -25,6 +26,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         VoterSet voters,
         IReadOnlyCollection<MemberLink> links,
         ElectionTimer timer,
+        ElectionTrace trace,
         RaftTermGuard terms,
         FatalError failure,
         Func<bool> mayCampaign,
@@ -34,13 +36,15 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         _voters = voters;
         _timer = timer;
+        _responder = new VoteResponder(this, timer, time);
         _terms = terms;
         _failure = failure;
         _mayCampaign = mayCampaign;
         _time = time;
+        Trace = trace;
         Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
         IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
-        Candidacy = new Candidacy(this, voters, timer, new VoteCollector(voters, links, timer, terms), time);
+        Candidacy = new Candidacy(this, voters, timer, new VoteCollector(voters, links, timer, terms, trace), time);
         Candidacy.Ended += () => StateChanged?.Invoke();
         LeaderChanged += OnLeaderChanged;
     }
@@ -53,6 +57,10 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public Candidacy Candidacy { get; }
 
     public IdleRounds IdleRounds { get; }
+
+    public ElectionTrace Trace { get; }
+
+    public CancellationToken Stopping => LifecycleToken;
 
     /// <summary>Whether this member has failed and no longer sends messages.</summary>
     public bool HasFailed => _failure.HasOccurred;
@@ -107,7 +115,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             return null;
         }
 
-        OnLeaderMessage(heartbeat.RaftTerm);
+        OnLeaderMessage(sender, heartbeat.RaftTerm);
         return new RaftResponse(heartbeat.RaftTerm, RaftVerdict.Yes);
     }
 
@@ -124,12 +132,19 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         var member = _members[sender];
         var response = request switch
         {
-            RaftRequest.Vote vote => await OnVoteAsync(member, vote).ConfigureAwait(false),
+            RaftRequest.Vote vote => await _responder.RespondAsync(member, vote).ConfigureAwait(false),
             RaftRequest.Append append => await OnAppendAsync(member, append).ConfigureAwait(false),
             RaftRequest.Install install => await OnInstallAsync(member, install).ConfigureAwait(false),
             _ => throw new InvalidDataException("unknown Raft request type"),
         };
         await PrepareAsync(LifecycleToken).ConfigureAwait(false);
+
+        // A pre-vote for Raft term 0 only measures the round trip.
+        if (request is RaftRequest.Vote { RaftTerm: > 0 } decided)
+        {
+            Trace.OnVoteDecided(sender, decided, response);
+        }
+
         return response;
     }
 
@@ -205,8 +220,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// Resigns if this member leads, and lets all other members campaign first. Unlike DotNext's public method, this never makes a remote
     /// leader resign.
     /// </summary>
-    public async ValueTask<bool> ResignLocallyAsync(CancellationToken token)
+    public async ValueTask<bool> ResignLocallyAsync(ResignationReason reason, CancellationToken token)
     {
+        Trace.OnResigning(reason);
         _timer.OnResigned();
         Candidacy.Turn.End();
         return await ResignAsync(token).ConfigureAwait(false);
@@ -222,6 +238,25 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
 
         return raftTerm <= Log.RaftTerm;
+    }
+
+    /// <summary>Whether DotNext's rules would grant the ballot a vote. Changes nothing.</summary>
+    public async ValueTask<bool> RequestPreVoteAsync(ClusterMemberId candidate, Ballot ballot) =>
+        (await PreVoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
+            .ConfigureAwait(false)).Value == PreVoteResult.Accepted;
+
+    /// <summary>Votes for the ballot if DotNext's rules allow it.</summary>
+    public async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
+    {
+        var (wait, before) = (Candidacy.Turn.CurrentWait, Log.RaftTerm);
+        var vote = await VoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
+            .ConfigureAwait(false);
+        if (vote.Value || Log.RaftTerm > before)
+        {
+            OnTimerRestarted(wait);
+        }
+
+        return vote.Value;
     }
 
     private static RaftVerdict VerdictOf(HeartbeatResult result) => result switch
@@ -243,7 +278,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         {
             if (Leads && Log.Progress == progress)
             {
-                await ResignLocallyAsync(LifecycleToken).ConfigureAwait(false);
+                await ResignLocallyAsync(ResignationReason.LaterTerm, LifecycleToken).ConfigureAwait(false);
             }
 
             while (!await TryAdoptTermAsync(laterTerm).ConfigureAwait(false))
@@ -266,8 +301,14 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             Candidacy.OnLeading();
 
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
-            Log.BeginLeading(
-                new ProgressTracker(_voters, AuditTrail.Term, _time) { Ended = _voters.Quorum == 1 ? default : ConsensusToken });
+            var progress = new ProgressTracker(_voters, AuditTrail.Term, _time) { Ended = _voters.Quorum == 1 ? default : ConsensusToken };
+            if (_voters.Quorum > 1)
+            {
+                Trace.OnElected(progress.RaftTerm);
+                progress.Ended.UnsafeRegister(_ => OnLeadershipEnded(progress), null);
+            }
+
+            Log.BeginLeading(progress);
             _timer.OnElected();
             Candidacy.Turn.End();
         }
@@ -275,50 +316,12 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         StateChanged?.Invoke();
     }
 
-    private async Task<RaftResponse> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
-    {
-        var yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
-        while (yields && !HasLiveLeader)
-        {
-            if (vote.IsPreVote)
-            {
-                var preVote = await PreVoteAsync(
-                    candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken).ConfigureAwait(false);
-                return new RaftResponse(Log.RaftTerm, preVote.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
-            }
-
-            if (await RequestVoteAsync(candidate.Id, new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm)).ConfigureAwait(false))
-            {
-                _timer.OnVoted();
-                Candidacy.Turn.End();
-                return new RaftResponse(Log.RaftTerm, RaftVerdict.Yes);
-            }
-
-            if (Log.RaftTerm >= vote.RaftTerm)
-            {
-                break;
-            }
-
-            // DotNext denies votes shortly after a leader's message.
-            await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
-            yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
-        }
-
-        return new RaftResponse(Log.RaftTerm, RaftVerdict.No);
-    }
-
-    private async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
-    {
-        var (wait, before) = (Candidacy.Turn.CurrentWait, Log.RaftTerm);
-        var vote = await VoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
-            .ConfigureAwait(false);
-        if (vote.Value || Log.RaftTerm > before)
-        {
-            OnTimerRestarted(wait);
-        }
-
-        return vote.Value;
-    }
+    private void OnLeadershipEnded(ProgressTracker progress) => Trace.OnLeadershipEnded(
+        progress.RaftTerm,
+        progress.TimeSinceQuorum,
+        Log.RaftTerm > progress.RaftTerm ? ResignationReason.LaterTerm
+        : LifecycleToken.IsCancellationRequested ? ResignationReason.Closed
+        : ResignationReason.Unknown);
 
     private async Task<RaftResponse> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
     {
@@ -344,7 +347,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             LifecycleToken).ConfigureAwait(false);
         if (response.Term <= append.RaftTerm)
         {
-            OnLeaderMessage(append.RaftTerm);
+            OnLeaderMessage(leader.Name, append.RaftTerm);
             OnTimerRestarted(wait);
         }
 
@@ -371,18 +374,19 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             .ConfigureAwait(false);
         if (response.Value != HeartbeatResult.Rejected)
         {
-            OnLeaderMessage(install.RaftTerm);
+            OnLeaderMessage(leader.Name, install.RaftTerm);
             OnTimerRestarted(wait);
         }
 
         return new RaftResponse(response.Term, VerdictOf(response.Value));
     }
 
-    private void OnLeaderMessage(long raftTerm)
+    private void OnLeaderMessage(string leader, long raftTerm)
     {
         if (_timer.OnLeaderMessage(raftTerm))
         {
             Candidacy.Turn.End();
+            Trace.OnLeaderMessage(leader, raftTerm);
         }
     }
 }

@@ -4,19 +4,28 @@ using Failover.Storage;
 namespace Failover.Raft;
 
 /// <summary>Requests the votes of the other voters.</summary>
-internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberLink> links, ElectionTimer timer, RaftTermGuard terms)
+internal sealed class VoteCollector(
+    VoterSet voters, IReadOnlyCollection<MemberLink> links, ElectionTimer timer, RaftTermGuard terms, ElectionTrace trace)
 {
     /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
     public async Task<VoteTally> CollectAsync(RaftRequest.Vote request, CancellationToken token)
     {
         var tally = new VoteTally(voters);
         var denied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var counted = new List<(string, VoteResult)>();
+        trace.OnRoundBegan(request);
         try
         {
-            var responses = links.Select(link => RequestAsync(link, request, denied.Task, token));
+            var responses = links.Select(async link =>
+            {
+                var response = await RequestAsync(link, request, denied.Task, token).ConfigureAwait(false);
+                trace.OnVoteReceived(link.Member, request, response.VoteResult);
+                return (link.Member, response);
+            });
             await foreach (var completed in Task.WhenEach(responses).ConfigureAwait(false))
             {
-                var response = await completed.ConfigureAwait(false);
+                var (voter, response) = await completed.ConfigureAwait(false);
+                counted.Add((voter, response.VoteResult));
                 tally.Count(response);
                 if (response.Verdict == RaftVerdict.No)
                 {
@@ -28,6 +37,7 @@ internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberL
                 }
             }
 
+            trace.OnRoundEnded(request, counted);
             return tally;
         }
         finally
@@ -60,6 +70,6 @@ internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberL
             // No valid response counts as no vote.
         }
 
-        return new RaftResponse(0, RaftVerdict.No);
+        return RaftResponse.ToVote(0, link.IsOpen ? VoteResult.NoResponse : VoteResult.Unreachable);
     }
 }

@@ -19,6 +19,8 @@ internal sealed class ElectionTimer(Timing timing, ElectionBackoff backoff, Func
 
     public TimeSpan UntilCampaign => Locked(Timeouts, static (schedule, timeouts, now) => schedule.UntilCampaign(now, timeouts));
 
+    public TimeSpan Delay => Locked(Timeouts, static (schedule, timeouts, _) => schedule.Delay(timeouts));
+
     public bool IsLeaderGone => Locked(0, static (schedule, _, _) => schedule.IsLeaderGone);
 
     public long Version => Locked(0, static (schedule, _, _) => schedule.Version);

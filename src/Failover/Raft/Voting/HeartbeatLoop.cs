@@ -17,12 +17,11 @@ internal sealed class HeartbeatLoop(
     HangWatch driver,
     HangWatch disk,
     Func<bool> isReachable,
-    ILogger logger) : IAsyncDisposable
+    QueuedLogger logger) : IAsyncDisposable
 {
     private readonly AutoResetEvent _wake = new(initialState: false);
     private Thread? _thread;
     private Task _resignation = Task.CompletedTask;
-    private Task _report = Task.CompletedTask;
     private volatile bool _isClosing;
 
     public void Start()
@@ -57,24 +56,27 @@ internal sealed class HeartbeatLoop(
     /// <returns>The delay until the next check.</returns>
     private TimeSpan Lead()
     {
-        // Replicate all entries before resigning. Otherwise only this member could be elected.
-        var isDriverHung = driver.IsHung() && node.Log.IsCommitted;
-        var isDiskHung = disk.IsHung();
-        var isUnreachable = !isReachable() && node.Log.IsCommitted;
-        var isQuorumLost = node.Log.Progress is { } progress && timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum);
-        if (isDriverHung || isDiskHung || isUnreachable || isQuorumLost)
-        {
-            if (_resignation.IsCompleted)
-            {
-                _resignation = ResignAsync(isDriverHung ? driver.BusyFor : null, isDiskHung ? disk.BusyFor : null);
-            }
-        }
-        else
+        if (WhyResign() is not { } reason)
         {
             node.SendHeartbeats();
         }
+        else if (_resignation.IsCompleted)
+        {
+            _resignation = ResignAsync(reason, reason == ResignationReason.DriverStalled ? driver.BusyFor : disk.BusyFor);
+        }
 
         return settings.Timing.HeartbeatInterval;
+    }
+
+    private ResignationReason? WhyResign()
+    {
+        // Replicate all entries before resigning. Otherwise only this member could be elected.
+        var (isDriverHung, isDiskHung) = (driver.IsHung() && node.Log.IsCommitted, disk.IsHung());
+        return isDriverHung ? ResignationReason.DriverStalled
+            : isDiskHung ? ResignationReason.DiskStalled
+            : node.Log.Progress is { } progress && timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum) ? ResignationReason.NoMajority
+            : !isReachable() && node.Log.IsCommitted ? ResignationReason.Unreachable
+            : null;
     }
 
     /// <returns>The maximum delay until the next check.</returns>
@@ -96,33 +98,24 @@ internal sealed class HeartbeatLoop(
         return settings.Timing.HeartbeatInterval;
     }
 
-    private async Task ResignAsync(TimeSpan? driverBusyFor, TimeSpan? diskBusyFor)
+    private async Task ResignAsync(ResignationReason reason, TimeSpan busyFor)
     {
         try
         {
-            var hasResigned = await Task.Run(async () => await node.ResignLocallyAsync(CancellationToken.None).ConfigureAwait(false))
-                .ConfigureAwait(false);
-            if (hasResigned && _report.IsCompleted)
+            var hasResigned = await Task
+                .Run(async () => await node.ResignLocallyAsync(reason, CancellationToken.None).ConfigureAwait(false)).ConfigureAwait(false);
+            if (hasResigned && reason == ResignationReason.DriverStalled)
             {
-                // Not awaited, and at most one at a time, because the logger may be what hangs.
-                _report = Task.Run(() => Report(driverBusyFor, diskBusyFor));
+                logger.Post(LogLevel.Warning, (log, _) => log.GaveUpHung(busyFor));
+            }
+            else if (hasResigned && reason == ResignationReason.DiskStalled)
+            {
+                logger.Post(LogLevel.Warning, (log, _) => log.GaveUpOnDisk(settings.DataDirectory, busyFor));
             }
         }
         catch (Exception)
         {
             // The node is being closed, or has failed, which RaftHealth reports.
-        }
-    }
-
-    private void Report(TimeSpan? driverBusyFor, TimeSpan? diskBusyFor)
-    {
-        if (driverBusyFor is { } driverTime)
-        {
-            logger.GaveUpHung(driverTime);
-        }
-        else if (diskBusyFor is { } diskTime)
-        {
-            logger.GaveUpOnDisk(settings.DataDirectory, diskTime);
         }
     }
 }
