@@ -4,12 +4,19 @@
 groups:
   - name: failover
     rules:
-      # Also fires when no member is left to scrape: an election that existed within the last day should have a leader.
+      # Connected members report each vacancy, so a removed election does not alert.
+      # Without such a member, as when the majority is lost, an election that existed within the last day should have a leader.
       # The last two clauses cover rolling upgrades from releases whose metrics lack failover_cluster: such a member may
       # be the leader, and its series must not look like a vanished cluster afterwards.
       - alert: NobodyLeads
         expr: |
-          count by (cluster, namespace, failover_cluster, failover_election) (last_over_time(failover_leadership_held[1d]))
+          count by (cluster, namespace, failover_cluster, failover_election) (failover_vacancy_open{failover_election!=""} > 0)
+          or
+          count by (cluster, namespace, failover_cluster, failover_election) (
+            last_over_time(failover_leadership_held{failover_election!=""}[1d])
+          )
+          unless on (cluster, namespace, failover_cluster)
+            (failover_elections_vacant and failover_lease_remaining_seconds > 0)
           unless on (cluster, namespace, failover_cluster, failover_election)
             failover_leadership_held > 0
           unless on (cluster, namespace, failover_election)
@@ -19,6 +26,23 @@ groups:
         for: 15s
         labels: { severity: page }
         annotations: { summary: "Election {{ $labels.failover_election }} has no leader." }
+      # By default, OpenTelemetry exports 2,000 series per instrument. This fires if NobodyLeads cannot name every vacant election.
+      - alert: ElectionsAreVacant
+        expr: |
+          max by (cluster, namespace, failover_cluster) (failover_elections_vacant) > 0
+          unless
+            max by (cluster, namespace, failover_cluster) (failover_elections_vacant)
+            <= count by (cluster, namespace, failover_cluster) (
+              max by (cluster, namespace, failover_cluster, failover_election) (failover_vacancy_open{failover_election!=""}) > 0
+            )
+        for: 15s
+        labels: { severity: page }
+        annotations: { summary: "Elections without a leader in cluster {{ $labels.failover_cluster }}: {{ $value }}." }
+      - alert: ElectionsArePaused
+        expr: max by (cluster, namespace, failover_cluster) (failover_elections_paused{failover_pause="indefinite"}) > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations: { summary: "Elections paused without a time limit in cluster {{ $labels.failover_cluster }}: {{ $value }}." }
       - alert: PromotionWaits
         expr: max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open) > 0
         for: 15s
@@ -43,13 +67,16 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations: { summary: "Cluster {{ $labels.failover_cluster }} cannot tolerate another voter failure." }
+      # Ignores planned changes, such as a rolling restart, a drain, balancing or a new partition set.
       - alert: LeadersChange
         expr: |
           max by (cluster, namespace, failover_cluster) (
-            sum by (cluster, namespace, failover_cluster, job, instance) (increase(failover_promotions_total[10m]))
+            sum by (cluster, namespace, failover_cluster, job, instance) (
+              increase(failover_promotions_total{failover_cause!~"first_election|handed_over|goodbye|operator"}[10m])
+            )
           ) > 5
         labels: { severity: ticket }
-        annotations: { summary: "{{ $value | humanize }} promotions in 10 minutes." }
+        annotations: { summary: "{{ $value | humanize }} unplanned promotions in 10 minutes." }
       - alert: ServiceIsStuck
         expr: failover_service_stuck > 0
         for: 1m

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Failover.Elections;
@@ -34,12 +33,8 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Counter<long> _requests;
     private readonly Counter<long> _refusedRaftTerms;
     private readonly Counter<long> _alerts;
-
-    /// <summary>
-    /// Whether each series was last observed as 1. A series ends only with its election, and only at 0, because an exporter may repeat the
-    /// last value of a series that is no longer observed.
-    /// </summary>
-    private readonly ConcurrentDictionary<string, bool> _electionsWithRequestGauge = new(StringComparer.Ordinal);
+    private readonly ElectionFlags _openRequests = new();
+    private readonly ElectionFlags _openVacancies = new();
     private HashSet<string> _configuredElections = [];
     private Func<long>? _logSize;
     private ICertificateValidity? _certificates;
@@ -49,7 +44,7 @@ internal sealed class FailoverMetrics : IDisposable
     /// <param name="leaseRemaining">The source of <c>failover.lease.remaining</c>. Returns null without a session.</param>
     /// <param name="meterFactory">The host's factory, or null to create a meter.</param>
     /// <param name="clusterId">The <c>failover.cluster</c> tag of every measurement.</param>
-    /// <param name="state">The source of <c>failover.requests.open</c>.</param>
+    /// <param name="state">The source of the gauges of requests, vacancies and pauses.</param>
     /// <param name="voters">The source of the <c>failover.voters</c> gauges.</param>
     public FailoverMetrics(
         Func<TimeSpan?> leaseRemaining,
@@ -80,6 +75,10 @@ internal sealed class FailoverMetrics : IDisposable
         _requests = _meter.CreateCounter<long>("failover.requests", "{request}", "Promotion requests that were opened or escalated.");
         _meter.CreateObservableGauge(
             "failover.requests.open", ObserveOpenRequests, "{request}", "Promotion requests that are waiting for an operator.");
+        _meter.CreateObservableGauge(
+            "failover.vacancy.open", () => Observe(_openVacancies, FindVacancies()), "{vacancy}", "Whether an election has no leader.");
+        _meter.CreateObservableGauge("failover.elections.vacant", ObserveVacant, "{election}", "Elections that have no leader.");
+        _meter.CreateObservableGauge("failover.elections.paused", ObservePaused, "{election}", "Elections that are paused.");
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
         _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alert delivery attempts, by receiver and result.");
@@ -112,6 +111,9 @@ internal sealed class FailoverMetrics : IDisposable
         set => Volatile.Write(ref _logSize, value);
     }
 
+    /// <summary>Null without a valid lease, so that gauges report 0: what this member last saw may have changed since.</summary>
+    private ClusterState? CurrentState => _leaseRemaining() > TimeSpan.Zero ? _state?.Invoke() : null;
+
     /// <summary>
     /// Initializes the series to 0 at startup. Alert rules would miss the first event of a series that began with that event.
     /// </summary>
@@ -123,7 +125,7 @@ internal sealed class FailoverMetrics : IDisposable
         {
             _leadershipsHeld.Add(0, _cluster, Election(election));
             _requests.Add(0, _cluster, Election(election), Change("opened"));
-            _electionsWithRequestGauge.TryAdd(election, false);
+            _openRequests.Add(election);
         }
     }
 
@@ -183,32 +185,35 @@ internal sealed class FailoverMetrics : IDisposable
 
     private static KeyValuePair<string, object?> Cause(VacancyCause cause) => new(CauseTag, NameOf(cause));
 
-    /// <summary>A member without a valid lease reports 0: the request that it last saw may have been decided since.</summary>
-    private IEnumerable<Measurement<int>> ObserveOpenRequests()
-    {
-        HashSet<string> open = _state is not null && _leaseRemaining() > TimeSpan.Zero
-            ? [.. _state().Elections.Values.Where(election => election.Request is not null).Select(election => election.Name)]
-            : [];
-        foreach (var (election, wasOpen) in _electionsWithRequestGauge)
-        {
-            var exists = _state is null || _state().Elections.ContainsKey(election);
-            if (wasOpen || exists || Volatile.Read(ref _configuredElections).Contains(election))
-            {
-                _electionsWithRequestGauge[election] = false;
-            }
-            else
-            {
-                _electionsWithRequestGauge.TryRemove(election, out _);
-            }
-        }
+    private IEnumerable<ElectionState> ElectionsWhere(Func<ElectionState, bool> condition) =>
+        CurrentState?.Elections.Values.Where(condition) ?? [];
 
-        foreach (var election in open)
-        {
-            _electionsWithRequestGauge[election] = true;
-        }
+    /// <summary>Includes the configured elections that do not exist, for example because their registration was rejected.</summary>
+    private IEnumerable<string> FindVacancies() => CurrentState is { Elections: var elections }
+        ? elections.Values.Where(election => election.IsVacant).Select(election => election.Name)
+            .Concat(Volatile.Read(ref _configuredElections).Where(name => !elections.ContainsKey(name)))
+        : [];
 
-        return _electionsWithRequestGauge.Keys.Select(name => new Measurement<int>(open.Contains(name) ? 1 : 0, _cluster, Election(name)));
-    }
+    private IEnumerable<Measurement<int>> ObserveOpenRequests() =>
+        Observe(_openRequests, ElectionsWhere(election => election.Request is not null).Select(election => election.Name));
+
+    private IEnumerable<Measurement<int>> Observe(ElectionFlags flags, IEnumerable<string> flagged) => flags
+        .Observe(flagged, Exists)
+        .Select(series => new Measurement<int>(series.Value ? 1 : 0, _cluster, Election(series.Key)));
+
+    private bool Exists(string election) =>
+        _state is null || _state().Elections.ContainsKey(election) || Volatile.Read(ref _configuredElections).Contains(election);
+
+    private IEnumerable<Measurement<int>> ObserveVacant() =>
+        Volatile.Read(ref _isStarted) ? [new Measurement<int>(FindVacancies().Count(), _cluster)] : [];
+
+    private IEnumerable<Measurement<int>> ObservePaused() => Volatile.Read(ref _isStarted)
+        ? [CountPauses("indefinite", election => election.Pause is { DurationMs: null }),
+            CountPauses("timed", election => election.Pause is { DurationMs: not null })]
+        : [];
+
+    private Measurement<int> CountPauses(string kind, Func<ElectionState, bool> isOfKind) =>
+        new(ElectionsWhere(isOfKind).Count(), _cluster, new KeyValuePair<string, object?>("failover.pause", kind));
 
     private IEnumerable<Measurement<int>> ObserveVoters(Func<VoterHealth, int> measure) =>
         _voters is not null && Volatile.Read(ref _isStarted) ? [new Measurement<int>(measure(_voters()), _cluster)] : [];

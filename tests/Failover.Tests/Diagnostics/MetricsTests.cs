@@ -180,15 +180,42 @@ public sealed class MetricsTests : IDisposable
         _listener.RecordObservableInstruments();
         Assert.DoesNotContain(_measurements, line => line.Contains("orders", StringComparison.Ordinal));
 
-        void Apply(Command command) =>
-            _feed.State = StateMachine.Apply(_feed.State, _feed.State.Index + 1, 1, new LogEntry("n1", default, [command])).State;
+        string Observe() => Assert.Single(Collect("failover.requests.open"));
+    }
 
-        string Observe()
-        {
-            _measurements.Clear();
-            _listener.RecordObservableInstruments();
-            return Assert.Single(_measurements, line => line.StartsWith("failover.requests.open", StringComparison.Ordinal));
-        }
+    [Fact]
+    public void Vacancies_are_counted_and_named_until_the_election_has_a_leader_or_is_removed()
+    {
+        var session = Connect("led", "old");
+        _metrics.Started(["led", "rejected"]);
+        Apply(new Command.Promote("led", 0, session));
+
+        Assert.Equal(["failover.elections.vacant {election} 2 "], Collect("failover.elections.vacant"));
+        Assert.Equal([Open(1, "old"), Open(1, "rejected")], Collect("failover.vacancy.open").Order());
+
+        Apply(new Command.CloseSession(session, VacancyCause.Goodbye, "stopped"));
+        Apply(new Command.Remove("old", new OperatorNote("ann", "renamed", "key")));
+        Assert.Equal([Open(0, "old"), Open(1, "led"), Open(1, "rejected")], Collect("failover.vacancy.open").Order());
+
+        _lease.Value = null;
+        Assert.Equal([Open(0, "led"), Open(0, "rejected")], Collect("failover.vacancy.open").Order());
+        Assert.Equal(["failover.elections.vacant {election} 0 "], Collect("failover.elections.vacant"));
+
+        static string Open(int value, string election) => $"failover.vacancy.open {{vacancy}} {value} failover.election={election}";
+    }
+
+    [Fact]
+    public void Pauses_are_counted_by_whether_they_end_by_themselves()
+    {
+        Connect("a", "b", "c", "d");
+        _metrics.Started([]);
+        Apply(new Command.SetPause("a", new OperatorNote("ann", "maintenance", "1"), null));
+        Apply(new Command.SetPause("b", new OperatorNote("ann", "maintenance", "2"), null));
+        Apply(new Command.SetPause("c", new OperatorNote("ann", "maintenance", "3"), 60_000));
+
+        Assert.Equal(
+            ["failover.elections.paused {election} 2 failover.pause=indefinite", "failover.elections.paused {election} 1 failover.pause=timed"],
+            Collect("failover.elections.paused"));
     }
 
     public void Dispose()
@@ -196,6 +223,26 @@ public sealed class MetricsTests : IDisposable
         _listener.Dispose();
         _metrics.Dispose();
         _provider.Dispose();
+    }
+
+    /// <summary>Gives this member a lease and a session that is a candidate of the elections.</summary>
+    private SessionId Connect(params string[] elections)
+    {
+        var (time, session) = (new ManualTime(), new SessionId("n1", 1));
+        _lease.Value = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        Apply(new Command.OpenSession(new SessionState { Id = session, Process = Guid.Empty }));
+        Apply(new Command.Register(session, [.. elections.Select(name => new Registration(name, 0, PromotionPolicy.Automatic))]));
+        return session;
+    }
+
+    private void Apply(Command command) =>
+        _feed.State = StateMachine.Apply(_feed.State, _feed.State.Index + 1, 1, new LogEntry("n1", default, [command])).State;
+
+    private string[] Collect(string instrument)
+    {
+        _measurements.Clear();
+        _listener.RecordObservableInstruments();
+        return [.. _measurements.Where(line => line.StartsWith($"{instrument} ", StringComparison.Ordinal))];
     }
 
     private void Note<T>(Instrument instrument, T value, ReadOnlySpan<KeyValuePair<string, object?>> tags)

@@ -54,7 +54,9 @@ public sealed partial class PrometheusTests
         var missing = Metric().Matches(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, Rules), Cancelled))
             .Select(match => match.Value).Distinct()
             .Where(name => !Regex.IsMatch(text, $"(?m)^{name}(\\{{| )"));
-        Assert.Equal(rare, missing.Order());
+
+        // That gauge has a series only if a scrape happens during a vacancy.
+        Assert.Equal(rare, missing.Except(["failover_vacancy_open"]).Order());
         Assert.Matches("(?m)^failover_vacancy_duration_seconds_bucket\\{.*le=\"0.005\"", text);
         Assert.Matches("(?m)^failover_requests_total\\{.*failover_election=\"dispatcher\".*\\} 0( |$)", text);
         Assert.Matches("(?m)^failover_requests_open\\{.*failover_election=\"dispatcher\".*\\} 0( |$)", text);
@@ -89,6 +91,6 @@ public sealed partial class PrometheusTests
         }
     }
 
-    [GeneratedRegex(@"\bfailover_(?!cluster|election|receiver|alert_result)\w+")]
+    [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|alert_result|cause|pause)\b)\w+")]
     private static partial Regex Metric();
 }
