@@ -52,6 +52,11 @@ internal static partial class ElectionLog
     [LoggerMessage(1302, LogLevel.Information, "This member is healthy again.")]
     public static partial void HealthyAgain(this ILogger logger);
 
+    [LoggerMessage(1303, LogLevel.Warning,
+        "Election {Election}: {Handler}.{Method} has not returned after {Seconds:0.0} s. Later events are queued (waiting: {Waiting}).")]
+    public static partial void HandlerHung(
+        this ILogger logger, string election, string handler, string method, double seconds, int waiting);
+
     [LoggerMessage(1400, LogLevel.Information, "Failover is stopping. Leaderships to hand over first: {Count}.")]
     public static partial void Stopping(this ILogger logger, int count);
 

@@ -24,6 +24,7 @@ internal sealed class HandlerPump
     private readonly ILogger _logger;
     private readonly Task _pump;
     private volatile LeadershipEvent? _calling;
+    private long _callStarted;
 
     /// <summary>Starts the pump.</summary>
     public HandlerPump(ILeadershipHandler handler, FailoverMetrics metrics, TimeProvider timeProvider, ILogger logger)
@@ -32,7 +33,14 @@ internal sealed class HandlerPump
         _metrics = metrics;
         _timeProvider = timeProvider;
         _logger = logger;
-        _pump = Task.Run(PumpAsync);
+        
+        // The loop ends with the queue and not with the token, so that a cancelled call costs no later event.
+        _pump = new SupervisedLoop($"leadership handler {HandlerName}", _ => DeliverNextAsync(), timeProvider, logger)
+        {
+            WaitForWork = _events.Reader.WaitToReadAsync,
+            HangTimeout = SlowCall,
+            LogHang = LogHang,
+        }.RunAsync(CancellationToken.None);
     }
 
     private string HandlerName => _handler.GetType().Name;
@@ -51,6 +59,7 @@ internal sealed class HandlerPump
         }
         catch (TimeoutException)
         {
+            LogHang();
             await _stopping.CancelAsync().ConfigureAwait(false);
             await _pump.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -66,35 +75,41 @@ internal sealed class HandlerPump
         }
     }
 
-    private async Task PumpAsync()
+    private void LogHang()
     {
-        await foreach (var leadershipEvent in _events.Reader.ReadAllAsync().ConfigureAwait(false))
+        if (_calling is { } call)
         {
-            var started = _timeProvider.GetTimestamp();
-            _calling = leadershipEvent;
-            try
-            {
-                await leadershipEvent.InvokeAsync(_handler, _stopping.Token).ConfigureAwait(false);
-            }
-            catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
-            {
-                return;
-            }
-#pragma warning disable CA1031 // The next event is delivered whatever the application's handler throws.
-            catch (Exception error)
-#pragma warning restore CA1031
-            {
-                _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
-                _logger.HandlerFailed(LogText.Of(error), leadershipEvent.Election, HandlerName, leadershipEvent.Method);
-            }
+            var elapsed = _timeProvider.GetElapsedTime(Volatile.Read(ref _callStarted));
+            _logger.HandlerHung(call.Election, HandlerName, call.Method, elapsed.TotalSeconds, _events.Reader.Count);
+        }
+    }
 
-            _calling = null;
-            var elapsed = _timeProvider.GetElapsedTime(started);
-            if (elapsed >= SlowCall)
-            {
-                _logger.HandlerSlow(
-                    leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
-            }
+    private async Task DeliverNextAsync()
+    {
+        var leadershipEvent = await _events.Reader.ReadAsync().ConfigureAwait(false);
+        Volatile.Write(ref _callStarted, _timeProvider.GetTimestamp());
+        _calling = leadershipEvent;
+        try
+        {
+            await leadershipEvent.InvokeAsync(_handler, _stopping.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
+        {
+            // The handler stopped as requested.
+        }
+#pragma warning disable CA1031 // The next event is delivered without a delay, whatever the application's handler throws.
+        catch (Exception error)
+#pragma warning restore CA1031
+        {
+            _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
+            _logger.HandlerFailed(LogText.Of(error), leadershipEvent.Election, HandlerName, leadershipEvent.Method);
+        }
+
+        _calling = null;
+        var elapsed = _timeProvider.GetElapsedTime(_callStarted);
+        if (elapsed >= SlowCall)
+        {
+            _logger.HandlerSlow(leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
         }
     }
 }

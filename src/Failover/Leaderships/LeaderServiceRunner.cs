@@ -1,6 +1,7 @@
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
+using Failover.Leases;
 using Failover.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -26,6 +27,7 @@ internal sealed class LeaderServiceRunner(
     private static readonly TimeSpan MinRunTime = TimeSpan.FromMilliseconds(100);
 
     private static readonly AsyncLocal<HeldLeadership?> RunningIn = new();
+    private static readonly DedicatedThreads StartThreads = new("Failover leader service");
 
     private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
 
@@ -131,7 +133,7 @@ internal sealed class LeaderServiceRunner(
     {
         logger.ServiceStarting(leadership.Election, use.Job.Name, leadership.Term);
         var started = timeProvider.GetTimestamp();
-        var run = Task.Run(() => ExecuteAsync(leadership));
+        var run = ExecuteAsync(leadership);
         if (options.StuckServiceAction == StuckServiceAction.TerminateProcess)
         {
             stuckServices.TerminateProcessWith(run, use.Job.Name, leadership);
@@ -168,6 +170,13 @@ internal sealed class LeaderServiceRunner(
     /// <summary>Creates the service in a scope, runs it and disposes of it. Returns the exception that it threw, if any.</summary>
     private async Task<Exception?> ExecuteAsync(HeldLeadership leadership)
     {
+        // Services that block, as synchronous queue consumers do, would starve the thread pool that lease renewals need.
+        await StartThreads;
+        if (!leadership.MayBegin)
+        {
+            return null;
+        }
+
         RunningIn.Value = leadership;
         Exception? failure = null;
         var scope = scopes.CreateAsyncScope();

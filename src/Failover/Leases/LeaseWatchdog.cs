@@ -16,14 +16,13 @@ internal sealed class LeaseWatchdog : IDisposable
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan MinWait = TimeSpan.FromMilliseconds(1);
-    private static readonly TimeSpan WaitWhileCancelling = TimeSpan.FromMilliseconds(5);
 
     private readonly Lock _gate = new();
     private readonly List<Deadline> _deadlines = [];
     private readonly AutoResetEvent _wake = new(initialState: false);
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private readonly TokenCanceller _canceller;
+    private readonly DedicatedThreads _canceller = new("Failover token cancellation");
     private readonly Thread _thread;
     private volatile bool _disposed;
     private TimeSpan _totalDelay;
@@ -36,7 +35,6 @@ internal sealed class LeaseWatchdog : IDisposable
     {
         _timeProvider = timeProvider;
         _logger = logger ?? NullLogger.Instance;
-        _canceller = new TokenCanceller(_logger);
         _thread = new Thread(Run) { IsBackground = true, Name = "Failover lease watchdog", Priority = ThreadPriority.AboveNormal };
         _thread.Start();
     }
@@ -84,12 +82,18 @@ internal sealed class LeaseWatchdog : IDisposable
         _wake.Set();
     }
 
-    /// <summary>Cancels a token on a dedicated thread. Returns immediately.</summary>
-    public void Cancel(CancellationTokenSource source)
+    /// <summary>Cancels a token on a dedicated thread, because its callbacks are application code. Returns immediately.</summary>
+    public void Cancel(CancellationTokenSource source) => _canceller.Post(() =>
     {
-        _canceller.Cancel(source);
-        _wake.Set();
-    }
+        try
+        {
+            source.Cancel();
+        }
+        catch (AggregateException error)
+        {
+            _logger.TokenCallbackFailed(LogText.Of(error));
+        }
+    });
 
     /// <inheritdoc />
     public void Dispose()
@@ -99,7 +103,7 @@ internal sealed class LeaseWatchdog : IDisposable
             return;
         }
 
-        // The event is left to the GC, because a late Watch or Cancel may still set it.
+        // The event is left to the GC, because a late Watch may still set it.
         bool keepsRunning;
         lock (_gate)
         {
@@ -127,8 +131,7 @@ internal sealed class LeaseWatchdog : IDisposable
             }
 
             due.Clear();
-            _canceller.EnsureProgress();
-            _wake.WaitOne(_canceller.IsBusy ? WaitWhileCancelling : wait);
+            _wake.WaitOne(wait);
         }
     }
 

@@ -76,6 +76,36 @@ public sealed class HandlerTests
             "Election orders: RecordingHandler.OnLeaderChangedAsync took 11.0 s and delayed its own later events (waiting: 1).", message);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_hung_handler_is_logged_while_it_hangs_and_loses_no_event(bool blocksItsThread)
+    {
+        await using var harness = CreateHarness();
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var resume = new TaskCompletionSource();
+        harness.Handler.During = (_, cancellation) =>
+        {
+            begun.TrySetResult();
+            if (blocksItsThread)
+            {
+                resume.Task.Wait(Eventually.Limit, cancellation);
+            }
+
+            return resume.Task;
+        };
+        harness.Orders.OnChanged(Harness.Snapshot(1, "n2"));
+        harness.Orders.OnChanged(Harness.Snapshot(2, "n3"));
+        await begun.Task.SoonAsync();
+
+        harness.Time.Advance(TimeSpan.FromSeconds(10));
+
+        await harness.Logs.WaitForAsync(1303, "RecordingHandler.OnLeaderChangedAsync has not returned after 10.0 s");
+        resume.SetResult();
+        Assert.Equal("changed 1 n2", await harness.Handler.NextAsync());
+        Assert.Equal("changed 2 n3", await harness.Handler.NextAsync());
+    }
+
     [Fact]
     public async Task A_handler_that_throws_gets_its_next_event_and_is_counted()
     {
@@ -126,13 +156,16 @@ public sealed class HandlerTests
     public async Task A_handler_that_does_not_return_is_cancelled_after_a_grace_period()
     {
         await using var harness = CreateHarness();
-        harness.Handler.During = (_, cancellation) => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellation);
+        harness.Handler.During = (name, cancellation) =>
+            name == "changed 1 n1" ? Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellation) : Task.CompletedTask;
         harness.Elect(term: 1);
 
         var completion = harness.Registry.CompleteAsync(TestContext.Current.CancellationToken);
         await harness.Time.PassAsync(TimeSpan.FromSeconds(5));
 
         await completion.SoonAsync();
+        Assert.Equal("elected 1", await harness.Handler.NextAsync());
+        Assert.Equal("revoked 1", await harness.Handler.NextAsync());
     }
 
     [Fact]

@@ -19,6 +19,24 @@ public sealed class LeaderServiceTests
     }
 
     [Fact]
+    public async Task A_service_that_blocks_from_its_start_takes_no_pool_thread()
+    {
+        await using var harness = CreateHarness();
+        harness.Script.Body = (_, lost) =>
+        {
+            harness.Script.Note(Thread.CurrentThread.IsThreadPoolThread ? "pool" : "dedicated");
+            lost.WaitHandle.WaitOne(Eventually.Limit);
+            return Task.CompletedTask;
+        };
+
+        harness.Elect(term: 1);
+        await ExpectAsync(harness, "create", "start 1", "dedicated");
+        harness.Orders.OnReleaseRequested(1, "drain");
+
+        Assert.Equal("released orders 1", await harness.Driver.NextAsync());
+    }
+
+    [Fact]
     public async Task A_leadership_that_was_released_before_it_was_known_never_begins()
     {
         await using var harness = CreateHarness();

@@ -1,5 +1,5 @@
+using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Leaderships;
 using Failover.Leases;
 using Failover.Operations;
 

@@ -1,4 +1,4 @@
-namespace Failover.Leaderships;
+namespace Failover.Diagnostics;
 
 /// <summary>Exponential backoff for restarting a failed service. The delay doubles with each consecutive failure.</summary>
 internal readonly record struct RestartDelay(TimeSpan First, TimeSpan Max)
