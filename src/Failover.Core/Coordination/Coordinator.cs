@@ -122,6 +122,9 @@ internal sealed class Coordinator
         }
     }
 
+    /// <summary>Call this with each round trip for as long as a Raft election would be slow.</summary>
+    public void PostponeStepDown(TimeSpan now) => _stepDown.Postpone(now);
+
     /// <summary>Handles the success or failure of a Raft round trip.</summary>
     public void RoundTripEnded(long id, bool succeeded, TimeSpan now)
     {

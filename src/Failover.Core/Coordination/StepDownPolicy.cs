@@ -9,8 +9,8 @@ namespace Failover.Coordination;
 /// </summary>
 /// <remarks>
 /// Stepping down leaves leaderships intact only if the Raft election finishes before the leases expire. It is therefore postponed after
-/// slow round trips or a slow Raft election. It is skipped if the other connected voters are not a majority: the election could be slow,
-/// and no successor could be promoted without this member anyway.
+/// slow round trips or a slow Raft election, and while the election timeouts are backed off. It is skipped if the other connected voters
+/// are not a majority: the election could be slow, and no successor could be promoted without this member anyway.
 /// </remarks>
 internal sealed class StepDownPolicy(CoordinatorSettings settings)
 {
@@ -23,6 +23,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// <summary>The backoff delay. It outlives the Raft term, so that the next attempt waits longer if this member is re-elected.</summary>
     private TimeSpan _delay = TimeSpan.Zero;
 
+    private TimeSpan _steppedDownAt;
     private TimeSpan _cooldown;
     private bool _hasSteppedDown;
 
@@ -40,6 +41,9 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         (_hasSteppedDown, _usefulSince) = (false, null);
     }
 
+    /// <summary>Restarts the delay, which also leaves the other voters time to end their own backoff.</summary>
+    public void Postpone(TimeSpan now) => _usefulSince = _usefulSince is null ? null : now;
+
     /// <summary>
     /// Steps down if that is useful and is not expected to affect any leadership. <paramref name="slowAt"/> is when a Raft round trip was
     /// last slow.
@@ -56,7 +60,9 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
             return;
         }
 
-        var delay = Max(_delay, settings.FirstStepDownDelay);
+        // The backoff ends after a long time without an attempt.
+        var isRecent = context.Now - _steppedDownAt < 2 * settings.MaxStepDownDelay;
+        var delay = Max(isRecent ? _delay : TimeSpan.Zero, settings.FirstStepDownDelay);
         var at = Max(Max(since, slowAt ?? since) + delay, context.Since + _cooldown);
         if (context.Now < at)
         {
@@ -64,7 +70,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
             return;
         }
 
-        _hasSteppedDown = true;
+        (_hasSteppedDown, _steppedDownAt) = (true, context.Now);
         _delay = Min(delay * 2, settings.MaxStepDownDelay);
         context.Output(new CoordinatorOutput.StepDown(context.RaftTerm));
     }

@@ -11,6 +11,9 @@ internal readonly struct ElectionTimeouts(Timing timing, int backoffFactor, Time
     /// <summary>How long a peer may be unresponsive, excluding the round trip.</summary>
     public TimeSpan Response => Scale(timing.UpperElectionTimeout) + (2 * flushTime);
 
+    /// <summary>Whether an election, which takes several flushes, could outlast a lease.</summary>
+    public bool AreElectionsSlow => backoffFactor > 1 || flushTime > timing.Lease / 20;
+
     /// <summary>The timeout of a vote, excluding the round trip.</summary>
     /// <remarks>
     /// The short timeout avoids waiting for a hung leader. Once the leader is known to be gone, giving up on a slow voter only loses time:

@@ -181,7 +181,15 @@ internal sealed class CoordinatorRole(
             // Any failure counts as not confirmed. Once the coordinator is notified, the next renewal retries.
         }
 
-        context.Inbox.Post(now => _coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now));
+        context.Inbox.Post(now =>
+        {
+            if (log.AreElectionsSlow)
+            {
+                _coordinator.PostponeStepDown(now);
+            }
+
+            _coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now);
+        });
     }
 
     private async Task StepDownAsync()

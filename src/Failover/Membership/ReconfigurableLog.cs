@@ -82,6 +82,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <inheritdoc />
     public long RaftTerm => _active?.Log.RaftTerm ?? 0;
 
+    /// <inheritdoc />
+    public bool AreElectionsSlow => _active is { Log.AreElectionsSlow: true };
+
     /// <summary>Loads this member's voter set. Call it before the port opens and the log starts.</summary>
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
     public void Open()

@@ -12,6 +12,9 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// <summary>The highest Raft term that this member knows; 0 before it starts.</summary>
     long RaftTerm { get; }
 
+    /// <inheritdoc cref="ElectionTimeouts.AreElectionsSlow"/>
+    bool AreElectionsSlow => false;
+
     /// <summary>
     /// Appends an entry of at most 4 MiB, and returns its index when it is committed and applied to this member's state machine. After a
     /// cancellation, the entry may still be committed.

@@ -1,3 +1,4 @@
+using Failover.Raft;
 using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
@@ -109,6 +110,50 @@ public sealed class StepDownTests
         Assert.False(HasSteppedDown(coordinator));
 
         coordinator.Until(stepsDownAt);
+        Assert.True(HasSteppedDown(coordinator));
+    }
+
+    [Fact]
+    public void The_delay_begins_when_elections_are_no_longer_slow()
+    {
+        var coordinator = Leading("c");
+        for (var time = 250; time <= 5_000; time += 250)
+        {
+            coordinator.Until(time);
+            coordinator.Coordinator.PostponeStepDown(coordinator.Now);
+        }
+
+        coordinator.Until(5_999);
+        Assert.False(HasSteppedDown(coordinator));
+        coordinator.Until(6_000);
+        Assert.True(HasSteppedDown(coordinator));
+    }
+
+    [Theory]
+    [InlineData(1, 100, false)]
+    [InlineData(2, 0, true)]
+    [InlineData(1, 101, true)]
+    public void Elections_are_slow_during_a_backoff_and_on_a_slow_disk(int backoffFactor, int flushMs, bool isSlow) => Assert.Equal(
+        isSlow, new ElectionTimeouts(Timing.Default, backoffFactor, TimeSpan.FromMilliseconds(flushMs), false).AreElectionsSlow);
+
+    [Theory]
+    [InlineData(10_000, 2_000)]
+    [InlineData(610_000, 1_000)]
+    public void The_delay_doubles_only_after_a_recent_attempt(int reelectedAt, int delay)
+    {
+        var coordinator = Leading("c");
+        coordinator.Until(reelectedAt);
+        Assert.True(HasSteppedDown(coordinator));
+
+        coordinator.Become();
+        Array.ForEach(["a", "b", "c"], member => coordinator.SendHello(member));
+        Array.ForEach(["a", "b", "c", "a", "b", "c"], member => coordinator.Renew(member, urgent: true));
+        coordinator.CommitAll();
+        coordinator.Clear();
+
+        coordinator.Until(reelectedAt + delay - 1);
+        Assert.False(HasSteppedDown(coordinator));
+        coordinator.Until(reelectedAt + delay);
         Assert.True(HasSteppedDown(coordinator));
     }
 

@@ -66,7 +66,7 @@ internal sealed class MemberProcess
 
     public TimeSpan Now => Host.Clock.Read(World.Scheduler.Now);
 
-    private bool ElectsEarly => (World.Settings.ElectsEarly || World.IsHealed) && Log.HasVote;
+    private bool ElectsEarly => World.Settings.ElectsEarly && Log.HasVote;
 
     /// <summary>Passes an input to the loop at once, or when the process resumes.</summary>
     public void Post(Action<TimeSpan> input)

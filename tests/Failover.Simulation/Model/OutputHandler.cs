@@ -173,6 +173,11 @@ internal sealed class OutputHandler(MemberProcess process)
         var (active, startedAt) = (process.Log.Active, World.Scheduler.Now);
         Host.Raft!.Barrier(round.RaftTerm, hasQuorum => process.Post(now =>
         {
+            if (Host.Raft is { Timeouts.AreElectionsSlow: true })
+            {
+                Coordinator.PostponeStepDown(now);
+            }
+
             var isConfirmed = hasQuorum && active.MayCoordinate;
             if (isConfirmed)
             {

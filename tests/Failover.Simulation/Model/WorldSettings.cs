@@ -41,7 +41,7 @@ internal sealed record WorldSettings
     /// <inheritdoc cref="RaftGroup.UsesPreVote"/>
     public bool UsesPreVote { get; init; } = true;
 
-    /// <summary>Whether voters elect early when the coordinator is gone. After the faults they always do, as in the product.</summary>
+    /// <summary>Whether voters skip the election timeout when the coordinator has resigned or its address refuses connections.</summary>
     public bool ElectsEarly { get; init; }
 
     /// <summary>Whether lease durations change between restarts, as in a rolling upgrade.</summary>

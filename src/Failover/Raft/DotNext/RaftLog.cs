@@ -52,6 +52,9 @@ internal sealed class RaftLog : IReplicatedLog
     /// <inheritdoc />
     public long RaftTerm => _log?.Storage.RaftTerm ?? 0;
 
+    /// <inheritdoc />
+    public bool AreElectionsSlow => _member is { Timer.Timeouts.AreElectionsSlow: true };
+
     /// <summary>Whether the log has fully stopped and released its data directory.</summary>
     public bool HasClosed { get; private set; }
 
