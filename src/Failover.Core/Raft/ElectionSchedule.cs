@@ -73,6 +73,18 @@ internal sealed class ElectionSchedule(Timing timing, TimeSpan start, Func<doubl
         return true;
     }
 
+    /// <summary>
+    /// Records that this process was paused. A campaign that has become due waits for one more heartbeat, which may be unread or, if the
+    /// whole machine was paused, unsent. It waits only once, so that a member that is always late still campaigns.
+    /// </summary>
+    public void OnPaused(TimeSpan now, ElectionTimeouts timeouts)
+    {
+        if (_leaderMessageAt is { } at && at == _scheduledAt && UntilCampaign(now, timeouts) <= TimeSpan.Zero)
+        {
+            CampaignAfter(Between(timing.HeartbeatInterval, 2 * timing.HeartbeatInterval, random()), now);
+        }
+    }
+
     /// <summary>Postpones the next campaign after a vote, to give the candidate time to take over.</summary>
     public void OnVoted(TimeSpan now) => Postpone(now);
 

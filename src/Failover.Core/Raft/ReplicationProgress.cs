@@ -13,6 +13,8 @@ internal sealed class ReplicationProgress(VoterSet voters, long raftTerm, TimeSp
     private readonly Dictionary<string, long> _acknowledgedRequests = new(StringComparer.Ordinal);
     private long _confirmedRequest;
     private long _allowedCommitIndex;
+    private TimeSpan _countedAt = start;
+    private TimeSpan _countedSilence;
 
     /// <summary>The highest index that DotNext has tried to commit.</summary>
     public long RequestedCommitIndex { get; private set; }
@@ -21,6 +23,17 @@ internal sealed class ReplicationProgress(VoterSet voters, long raftTerm, TimeSp
     public TimeSpan ConfirmedAt { get; private set; } = start;
 
     public long LastRequest { get; private set; }
+
+    /// <summary>
+    /// Returns for how long a majority has left heartbeats unanswered. Call it before each heartbeat. At most two intervals count per call,
+    /// because a process that was paused has sent nothing that the followers could have responded to.
+    /// </summary>
+    public TimeSpan CountSilence(TimeSpan now, TimeSpan heartbeatInterval)
+    {
+        var step = Math.Min((now - _countedAt).Ticks, 2 * heartbeatInterval.Ticks);
+        _countedAt = now;
+        return _countedSilence = new TimeSpan(Math.Min((now - ConfirmedAt).Ticks, _countedSilence.Ticks + step));
+    }
 
     /// <summary>Returns an increasing sequence number for a request that is about to be sent.</summary>
     public long NextRequest() => ++LastRequest;

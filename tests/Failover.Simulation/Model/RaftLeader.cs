@@ -28,6 +28,9 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
 
     private bool IsCurrent => node.Leads(this);
 
+    /// <inheritdoc cref="ReplicationProgress.CountSilence"/>
+    public TimeSpan CountSilence() => _progress.CountSilence(node.Now, Timing.Default.HeartbeatInterval);
+
     /// <summary>Appends the empty entry with which a leadership begins.</summary>
     public void Begin()
     {

@@ -282,7 +282,7 @@ internal sealed class RaftNode
         }
 
         WakeAfter(Timing.Default.HeartbeatInterval);
-        if (_group.LeaderNoticesLostQuorum && Voters.Quorum > 1 && Timeouts.IsQuorumLost(own.TimeSinceQuorum))
+        if (_group.LeaderNoticesLostQuorum && Voters.Quorum > 1 && Timeouts.IsQuorumLost(own.CountSilence()))
         {
             _group.Coverage.Mark("Raft leader noticed that its quorum is lost");
             ResignNow();

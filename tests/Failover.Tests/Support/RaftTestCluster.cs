@@ -35,6 +35,8 @@ internal sealed class RaftTestCluster : IAsyncDisposable
 
     public MemberNetwork Network { get; } = new();
 
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     public int EntriesPerSnapshot { get; init; } = 2_000;
 
     /// <summary>Slower than the defaults, because these tests share few cores.</summary>

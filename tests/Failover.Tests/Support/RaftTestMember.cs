@@ -21,7 +21,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
             (_, _) => Task.CompletedTask,
             TestEpochs.Create(),
             Logger.CreateLogger<RaftLog>(),
-            TimeProvider.System)
+            cluster.Time)
         {
             FreeSpace = freeSpace ?? DiskSpace.Free,
         };

@@ -67,6 +67,9 @@ internal sealed class RaftLog : IReplicatedLog
     /// <summary>The campaign schedule. For tests.</summary>
     internal ElectionTimer Timer => _member!.Timer;
 
+    /// <summary>The heartbeat thread, once started. For tests.</summary>
+    internal HeartbeatLoop Heartbeats => _member!.Heartbeats;
+
     /// <summary>Bytes free on the disk of the data directory. Tests lower it.</summary>
     internal Func<string, long> FreeSpace { get; init; } = DiskSpace.Free;
 
@@ -231,9 +234,8 @@ internal sealed class RaftLog : IReplicatedLog
 
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
         Add(node);
-        var driver = Watch(() => _observer.BusySince);
-        var heartbeats = Add(
-            new HeartbeatLoop(node, timer, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, queued));
+        var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
+        var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, IsReachable, queued, _time));
         heartbeats.Start();
 
         // Set before the node starts, because the observer may call back as soon as this member leads.

@@ -33,6 +33,12 @@ internal sealed class ElectionTimer(Timing timing, ElectionBackoff backoff, Func
 
     public void OnElected() => Update(static (schedule, now) => schedule.OnElected(now));
 
+    public void OnPaused()
+    {
+        var timeouts = Timeouts;
+        Update((schedule, now) => schedule.OnPaused(now, timeouts));
+    }
+
     public void OnVoted() => Update(static (schedule, now) => schedule.OnVoted(now));
 
     public void OnResigned() => Update(static (schedule, now) => schedule.OnResigned(now));

@@ -17,7 +17,8 @@ internal sealed class HeartbeatLoop(
     HangWatch driver,
     HangWatch disk,
     Func<bool> isReachable,
-    QueuedLogger logger) : IAsyncDisposable
+    QueuedLogger logger,
+    TimeProvider time) : IAsyncDisposable
 {
     private readonly AutoResetEvent _wake = new(initialState: false);
     private Thread? _thread;
@@ -49,7 +50,12 @@ internal sealed class HeartbeatLoop(
         while (!_isClosing)
         {
             var wait = failure.HasOccurred || settings.Members.Count == 1 ? Timeout.InfiniteTimeSpan : node.Leads ? Lead() : Follow();
+            var began = time.GetTimestamp();
             _wake.WaitOne(wait == Timeout.InfiniteTimeSpan ? Timeout.Infinite : (int)Math.Ceiling(wait.TotalMilliseconds));
+            if (time.GetElapsedTime(began) > wait + settings.Timing.HeartbeatInterval)
+            {
+                timer.OnPaused();
+            }
         }
     }
 
@@ -72,9 +78,10 @@ internal sealed class HeartbeatLoop(
     {
         // Replicate all entries before resigning. Otherwise only this member could be elected.
         var (isDriverHung, isDiskHung) = (driver.IsHung() && node.Log.IsCommitted, disk.IsHung());
+        var silence = node.Log.Progress?.CountSilence(settings.Timing.HeartbeatInterval) ?? TimeSpan.Zero;
         return isDriverHung ? ResignationReason.DriverStalled
             : isDiskHung ? ResignationReason.DiskStalled
-            : node.Log.Progress is { } progress && timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum) ? ResignationReason.NoMajority
+            : timer.Timeouts.IsQuorumLost(silence) ? ResignationReason.NoMajority
             : !isReachable() && node.Log.IsCommitted ? ResignationReason.Unreachable
             : null;
     }

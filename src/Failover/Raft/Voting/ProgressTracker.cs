@@ -22,6 +22,13 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
 
     public long NextRequest() => Locked(static progress => progress.NextRequest());
 
+    /// <inheritdoc cref="ReplicationProgress.CountSilence"/>
+    public TimeSpan CountSilence(TimeSpan heartbeatInterval)
+    {
+        using var scope = _lock.EnterScope();
+        return _progress.CountSilence(time.GetElapsedTime(_start), heartbeatInterval);
+    }
+
     public long MatchIndexOf(string member)
     {
         using var scope = _lock.EnterScope();
