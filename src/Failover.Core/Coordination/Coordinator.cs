@@ -117,7 +117,7 @@ internal sealed class Coordinator
         if (At(now) is { } term && term.InFlight == proposal)
         {
             term.InFlight = null;
-            term.ProposeAfter = applied ? TimeSpan.Zero : now + _settings.ProposalRetryDelay;
+            term.ProposeAfter = applied ? TimeSpan.Zero : now + _settings.Timing.RetryDelay;
             Decide(term);
         }
     }

@@ -59,9 +59,6 @@ internal sealed record CoordinatorSettings
     /// <summary>The maximum step-down delay. The delay doubles with each attempt.</summary>
     public TimeSpan MaxStepDownDelay { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long to wait before proposing again after a proposal failed.</summary>
-    public TimeSpan ProposalRetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);
-
     /// <summary>How long a leader has to release in a forced promotion before its renewals are no longer confirmed.</summary>
     public TimeSpan ForceDelay => Timing.Lease * (1 + Timing.ClockRateTolerance);
 

@@ -168,7 +168,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     private void Retry(TimeSpan now)
     {
         _phase = Phase.Idle;
-        _retryAt = now + settings.RetryDelay;
+        _retryAt = now + settings.Timing.RetryDelay;
     }
 
     private void RecordLoss(TimeSpan now)

@@ -41,9 +41,6 @@ internal sealed record MemberSettings
     /// <summary>The elections whose leader services must not outlive their leadership, even if the process has to exit.</summary>
     public IReadOnlySet<string> EndsWithServicesOf { get; init; } = ReadOnlySet<string>.Empty;
 
-    /// <summary>How long to wait before retrying a failed connection or handshake.</summary>
-    public TimeSpan RetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);
-
     /// <summary>How long the channel may be silent before the member reconnects.</summary>
     public TimeSpan ReceiveTimeout => Timing.Lease / 2;
 

@@ -44,4 +44,7 @@ internal sealed record Timing
 
     /// <summary>How often the coordinator sends heartbeats.</summary>
     public TimeSpan HeartbeatInterval => LowerElectionTimeout / 2;
+
+    /// <summary>The delay after a failed connection or proposal. A short lease shortens it, by way of the election timeout.</summary>
+    public TimeSpan RetryDelay => new(Math.Min(LowerElectionTimeout.Ticks, Default.LowerElectionTimeout.Ticks) / 3);
 }

@@ -18,8 +18,6 @@ namespace Failover.Membership;
 internal sealed class ReconfigurableLog : IReplicatedLog
 {
     /// <summary>The minimum interval between requests for a later voter set.</summary>
-    private static readonly TimeSpan CatchUpInterval = TimeSpan.FromMilliseconds(50);
-
     private readonly ClusterSettings _settings;
     private readonly CurrentVoters _voters;
     private readonly VoterStore _store;
@@ -305,7 +303,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
                 EnqueueSwitch(snapshot);
             }
 
-            await Task.Delay(CatchUpInterval, _timeProvider, _stopping.Token).ConfigureAwait(false);
+            await Task.Delay(_settings.Timing.RetryDelay, _timeProvider, _stopping.Token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
         {

@@ -38,7 +38,6 @@ internal sealed class CoordinatorHarness
             FirstLeaderWait = TimeSpan.FromMilliseconds(300),
             SettleTime = TimeSpan.FromMilliseconds(200),
             HandOverTimeout = TimeSpan.FromSeconds(60),
-            ProposalRetryDelay = TimeSpan.FromMilliseconds(50),
             FirstStepDownDelay = firstStepDownDelay ?? TimeSpan.FromDays(1),
         };
         Coordinator = new Coordinator(settings);

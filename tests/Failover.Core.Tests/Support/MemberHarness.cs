@@ -21,7 +21,6 @@ internal sealed class MemberHarness
             SafetyMargin = TimeSpan.FromMilliseconds(100),
             RenewalInterval = TimeSpan.FromMilliseconds(250),
         },
-        RetryDelay = TimeSpan.FromMilliseconds(50),
     });
 
     public MemberSession Session { get; }

@@ -26,6 +26,14 @@ public sealed class DerivedTimingTests
         Assert.Equal(HalfSecond, TimingOf(options => options.LeaseDuration = Ms(500)));
     }
 
+    [Theory]
+    [InlineData(200, 10)]
+    [InlineData(1_000, 25)]
+    [InlineData(2_000, 50)]
+    [InlineData(60_000, 50)]
+    public void Retry_delays_follow_a_short_lease(int leaseMs, int delayMs) =>
+        Assert.Equal(Ms(delayMs), TimingOf(options => options.LeaseDuration = Ms(leaseMs)).RetryDelay);
+
     [Fact]
     public void Every_lease_in_the_range_is_valid_by_itself()
     {

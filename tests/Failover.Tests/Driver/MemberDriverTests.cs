@@ -244,7 +244,7 @@ public sealed class MemberDriverTests
             _metrics = new FailoverMetrics(() => _lease.Value?.Remaining);
             Context = new DriverContext(
                 new DriverSettings(
-                    new MemberSettings { Member = "a", Process = OwnProcess, Timing = Timing.Default, RetryDelay = TimeSpan.Zero },
+                    new MemberSettings { Member = "a", Process = OwnProcess, Timing = Timing.Default with { LowerElectionTimeout = TimeSpan.Zero } },
                     new CoordinatorSettings { Self = "a", Members = members, Timing = Timing.Default }),
                 new ClusterFeed(),
                 new HostStart(new HostOwner(), time, NullLogger.Instance),

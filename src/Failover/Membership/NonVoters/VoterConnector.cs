@@ -20,7 +20,6 @@ internal sealed class VoterConnector(
     TimeProvider timeProvider)
 {
     private static readonly TimeSpan MaxHeadStart = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Lookup, long StartedAt)> _lookups = new();
     private EndPoint? _previous;
@@ -32,6 +31,8 @@ internal sealed class VoterConnector(
     public TimeSpan Backoff { get; private set; }
 
     private TimeSpan AttemptTimeout => lease / 2;
+
+    private TimeSpan HeadStart => lease / 40 < MaxHeadStart ? lease / 40 : MaxHeadStart;
 
     /// <summary>
     /// Returns the best connection, with its first response in <see cref="VoterConnection.Response"/>; null if there is none.
@@ -46,14 +47,14 @@ internal sealed class VoterConnector(
     public async Task<VoterConnection?> ConnectAsync(
         StateQuery query, Func<VoterConnection, VoterRating> rate, CancellationToken cancellationToken)
     {
-        var race = new VoterRace(lease / 40 < MaxHeadStart ? lease / 40 : MaxHeadStart, rate, timeProvider);
+        var race = new VoterRace(HeadStart, rate, timeProvider);
         var search = new Search(query, rate, race, timeProvider.GetTimestamp());
         var connection = await race.RunAsync(ListAttempts(search), cancellationToken).ConfigureAwait(false);
         _previous = connection?.Address;
         Problem = connection is null ? string.Join(" ", search.Errors.Select(error => error.Message).Distinct().Order()) : null;
 
         // A rejected certificate or name stays rejected until an operator changes it.
-        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RejectionBackoff.MaxDelay : RetryDelay;
+        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RejectionBackoff.MaxDelay : 2 * HeadStart;
         return connection;
     }
 

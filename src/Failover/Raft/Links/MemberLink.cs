@@ -15,9 +15,6 @@ internal sealed class MemberLink : IAsyncDisposable
 {
     private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(2);
 
-    /// <summary>The delay before reconnecting after a refused or lost connection.</summary>
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
-
     private readonly IRaftPort _port;
     private readonly ConsensusSettings _settings;
     private readonly Func<TimeSpan> _responseTimeout;
@@ -222,7 +219,7 @@ internal sealed class MemberLink : IAsyncDisposable
                 // The peer is down, still starting, or sent an invalid message. Always retry.
             }
 
-            await Task.Delay(RetryDelay, _time, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(_settings.Timing.RetryDelay, _time, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
