@@ -121,13 +121,43 @@ public sealed class CatchUpTests
 
         await returned.Machine.UntilAsync(coordinator.Machine.Entries);
         Assert.Contains(file, await coordinator.Logger.WaitForAsync(3102), StringComparison.Ordinal);
-
-        // The snapshot's round must end first. It may need m2's response, and would wait for m2 to reconnect for a response timeout.
-        await coordinator.ProposeAsync("y").SoonAsync();
-        await returned.Machine.UntilAsync(coordinator.Machine.Entries);
         await cluster.StopAsync("m2");
-        await coordinator.ProposeAsync("z").SoonAsync();
+        await coordinator.ProposeAsync("z");
         Assert.Equal(term, coordinator.Observer.LeadsIn);
+    }
+
+    /// <summary>DotNext queues 16 rounds for a follower that is busy, and leaves it out of further ones.</summary>
+    [Fact]
+    public async Task A_round_that_left_out_a_busy_follower_does_not_wait_for_a_disconnected_one()
+    {
+        await using var cluster = await ManualCluster.StartAsync(3);
+        var coordinator = cluster.Member("m1");
+        var mayRespond = new TaskCompletionSource();
+        cluster.Network.Sending = (from, _, frame) =>
+        {
+            if (from == "m3" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.Stored, LastIndex: > 2 })
+            {
+                mayRespond.Task.Wait(Token);
+            }
+        };
+
+        Task proposal;
+        try
+        {
+            await ProposeAsync(cluster, 20);
+            await cluster.StopAsync("m2");
+            await Eventually.TrueAsync(() => !LinkOf(coordinator, "m2").IsOpen);
+            var copied = coordinator.Log.Storage.CopiedEntries;
+            proposal = coordinator.ProposeAsync("z");
+            await Eventually.TrueAsync(() => coordinator.Log.Storage.CopiedEntries > copied);
+        }
+        finally
+        {
+            mayRespond.SetResult();
+        }
+
+        await proposal;
+        await cluster.Member("m3").Machine.UntilAsync(coordinator.Machine.Entries);
     }
 
     private static MemberLink LinkOf(RaftTestMember from, string to) => from.Log.Node.Members.Single(member => member.Name == to).Link!;
@@ -145,11 +175,8 @@ public sealed class CatchUpTests
     /// <summary>Waits until a snapshot has replaced an entry, and returns its file.</summary>
     private static async Task<string> UntilSnapshotAsync(RaftTestMember member, long index)
     {
-        while (await member.Log.Storage.CopyAsync(index, index, Token) is not null)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Token);
-        }
-
+        await Eventually.TrueAsync(
+            $"a snapshot replaces entry {index}", async () => await member.Log.Storage.CopyAsync(index, index, Token) is null);
         return Directory.GetFiles(member.PathOf("snapshots"), "*" + SnapshotStore.Extension).Single();
     }
 }

@@ -47,7 +47,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
         Log.ProposeAsync(
             Encoding.UTF8.GetBytes(entry),
             Observer.LeadsIn ?? throw new NotCoordinatorException($"{Name} does not lead."),
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken).SoonAsync();
 
     public async ValueTask DisposeAsync()
     {

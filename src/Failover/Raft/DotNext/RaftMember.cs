@@ -283,8 +283,15 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// </summary>
     private async Task<Result<T>> SendOrSkipAsync<T>(Func<Task<Result<T>>> send, Result<T> skipped, CancellationToken token)
     {
-        // A skipped follower makes the round wait for all others, so a channel that was lost a moment ago gets time to reopen.
-        await link!.WaitUntilOpenAsync(token).ConfigureAwait(false);
+        // A skipped follower makes the round wait for all others, so a channel that was lost a moment ago gets time to reopen. Once a
+        // majority has responded without it, waiting could only hold up a round that DotNext has not passed to another follower.
+        if (link!.WaitUntilOpenAsync(token) is { IsCompleted: false } reopened && node.Log.Progress is { } progress)
+        {
+            var confirmed = progress.ConfirmAsync();
+            node.SendHeartbeats();
+            await Task.WhenAny(reopened, confirmed).ConfigureAwait(false);
+        }
+
         if (!link.IsOpen || !_sending.IsCompleted)
         {
             return skipped;
