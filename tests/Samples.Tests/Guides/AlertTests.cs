@@ -19,7 +19,7 @@ public sealed partial class AlertTests
             failover => failover.AddElection("dispatcher", election => election.Promotion.Policy = "operator-approved"),
             options =>
             {
-                TolerantTimings.Apply(options);
+                TolerantTimings.ApplyWithStableCoordinator(options);
                 options.Alerts.Webhook = receiver.Address;
                 options.Alerts.VoterDownFor = TimeSpan.FromDays(1);
             });
@@ -31,8 +31,7 @@ public sealed partial class AlertTests
         var refused = await receiver.NextAsync();
         var taken = await receiver.NextAsync();
 
-        // If the coordinator changes in between, its successor sends the same alert.
-        Assert.Equal(refused with { Member = taken.Member }, taken);
+        Assert.Equal(refused, taken);
         Assert.Equal(WithoutFigures(ShownInTheGuide()), WithoutFigures(taken));
 
         // The others looked several times meanwhile.
