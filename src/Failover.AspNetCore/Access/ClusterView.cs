@@ -35,12 +35,22 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             }
         }
 
+        var rejections = new List<RejectedRegistration>();
+        foreach (var rejection in status.RejectedRegistrations)
+        {
+            if (await access.SeesAsync(rejection.Name))
+            {
+                rejections.Add(rejection);
+            }
+        }
+
         // Recomputed, because a member's own list is truncated and may contain only hidden elections.
         var led = elections.ToLookup(election => election.Leader?.Member, election => election.Name);
         return status with
         {
             Elections = elections,
             PartitionSets = PartitionSetStatus.Summarize(elections),
+            RejectedRegistrations = rejections,
             Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MaxLeadsListed)] })],
         };
     }

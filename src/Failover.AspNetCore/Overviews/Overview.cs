@@ -29,6 +29,9 @@ internal sealed record Overview
     [Description("Names the voters that are down, or null if none is.")]
     public required string? VoterWarning { get; init; }
 
+    [Description("Describes rejected registrations, and names that differ only in case.")]
+    public required IReadOnlyList<string> RegistrationWarnings { get; init; }
+
     [Description("The totals of all elections that you may see, regardless of the filters.")]
     public required ElectionTotals Totals { get; init; }
 
@@ -64,6 +67,7 @@ internal sealed record Overview
             AuditCount = status.AuditCount,
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
+            RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
             Totals = ElectionTotals.Of(status.Elections, isOutage),
             Matches = rows.Count,
             Offset = offset,

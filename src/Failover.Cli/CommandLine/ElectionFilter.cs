@@ -73,6 +73,11 @@ internal sealed class ElectionFilter
         var patterns = Patterns(call);
         if (patterns.FirstOrDefault(pattern => !status.Elections.Any(election => Matches(pattern, election))) is { } unmatched)
         {
+            if (status.RejectedRegistrations.FirstOrDefault(rejection => Matches(unmatched, rejection)) is { } cause)
+            {
+                throw NotFound($"No election matches '{unmatched}'.", cause.Describe());
+            }
+
             string[] names = [.. status.Elections.Select(election => election.Partition?.Set ?? election.Name).Distinct()];
             throw NotFound(
                 $"No election matches '{unmatched}'.",
@@ -84,6 +89,14 @@ internal sealed class ElectionFilter
             ? status.Elections
             : [.. status.Elections.Where(election => patterns.Any(pattern => Matches(pattern, election)))];
     }
+
+    /// <summary>Returns the rejected registrations that match <c>--name</c>.</summary>
+    public IEnumerable<RejectedRegistration> SelectRejections(Call call, ClusterStatus status) => Patterns(call) is [_, ..] patterns
+        ? status.RejectedRegistrations.Where(rejection => patterns.Any(pattern => Matches(pattern, rejection)))
+        : status.RejectedRegistrations;
+
+    private static bool Matches(string pattern, RejectedRegistration rejection) =>
+        FileSystemName.MatchesSimpleExpression(pattern, rejection.Name);
 
     private static bool Matches(string pattern, ElectionStatus election) =>
         FileSystemName.MatchesSimpleExpression(pattern, election.Name)

@@ -5,8 +5,8 @@ internal sealed class StatusCommand : CliCommand
     private readonly Option<bool> _check = new("--check")
     {
         Description =
-            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, " +
-            $"or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. " +
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader or a " +
+            $"registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. " +
             "With --name, only those elections are checked.",
     };
 
@@ -61,6 +61,12 @@ internal sealed class StatusCommand : CliCommand
             {
                 Outcome = OperatorOutcome.Unavailable,
             };
+        }
+
+        // Checked first, because it may be the cause of a vacancy.
+        if (call.Get(_check) && _filter.SelectRejections(call, status).FirstOrDefault() is { } rejection)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, rejection.Describe()) { Election = rejection.Name };
         }
 
         if (call.Get(_check)

@@ -23,6 +23,11 @@ internal static class StatusView
         PrintTotals(printer, status);
         Warn(printer, status);
         WarnOfCertificate(printer, status, clock);
+        foreach (var warning in RegistrationWarnings.Of(status))
+        {
+            printer.Line(Piece.Warning(warning));
+        }
+
         printer.Line();
         PrintElections(printer, status, clock, selected, showsAll);
         if (selected is null)

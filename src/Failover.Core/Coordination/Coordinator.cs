@@ -195,6 +195,7 @@ internal sealed class Coordinator
             {
                 Origin = hello.Origin,
                 HasPolicies = hello.HasPolicies,
+                ReadsRejections = hello.ReadsRejections,
                 MaxFormat = hello.MaxFormat,
                 ClusterAddress = address,
             };
@@ -266,6 +267,7 @@ internal sealed class Coordinator
                 term.Crashes.Forget(session.Id);
                 term.Admission.Forget(session.Id);
                 term.Reports.Forget(session.Id);
+                term.Rejections.Forget(session.Id);
                 term.Balancer.Forget(session.Id);
                 if (session.IsJoined)
                 {
@@ -300,6 +302,8 @@ internal sealed class Coordinator
         }
 
         term.ReadIndex.StartIfNeeded();
+        term.Rejections.Publish();
+        term.Names.ReportPairs();
         if (term.InFlight is not null)
         {
             return;

@@ -40,5 +40,8 @@ internal abstract record CoordinatorOutput
     /// <summary>Invoke the named custom policy, and report its verdict or failure.</summary>
     public sealed record EvaluatePolicy(long Id, string Policy, PromotionContext Context) : CoordinatorOutput;
 
+    /// <summary>Log that existing names differ only in case.</summary>
+    public sealed record NamesDifferInCase(string Warning) : CoordinatorOutput;
+
     public sealed record CloseChannel(int Channel, string Reason) : CoordinatorOutput;
 }

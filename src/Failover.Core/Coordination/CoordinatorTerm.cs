@@ -17,9 +17,11 @@ internal sealed class CoordinatorTerm
         Admission = new SessionAdmission(context, Leases, Crashes);
         Candidates = new CandidateTracker(context, Crashes);
         ReadIndex = new ReadIndexRound(context, Admission);
-        Reports = new MemberReports(context);
+        Names = new NameIndex(context);
+        Rejections = new RegistrationRejections(context);
+        Reports = new MemberReports(context, Names, Rejections);
         Balancer = new Balancer(context, Candidates);
-        Partitions = new PartitionAdmission(context, Balancer);
+        Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);
         Policies = new PolicySettings(context, Reports, Partitions);
         Releases = new LeadershipReleases(context, Candidates);
         Worklist = new ElectionWorklist(Timers);
@@ -45,6 +47,10 @@ internal sealed class CoordinatorTerm
     public CandidateTracker Candidates { get; }
 
     public ReadIndexRound ReadIndex { get; }
+
+    public NameIndex Names { get; }
+
+    public RegistrationRejections Rejections { get; }
 
     public MemberReports Reports { get; }
 
@@ -81,6 +87,7 @@ internal sealed class CoordinatorTerm
     /// <summary>Discards what the components hold about removed elections, unless a member has registered for them again.</summary>
     public void Forget(IEnumerable<string> elections)
     {
+        Reports.RetryRejected();
         HashSet<string> removed = [.. elections.Where(election => !Reports.IsKnown(election))];
 
         // A member that waits to create a partition set with another count has reported its positions already.

@@ -24,7 +24,9 @@ internal static class MemberMessages
                 return true;
             case SessionMessage.Released { Election: var releasedElection } when !term.Reports.IsKnown(releasedElection):
             case SessionMessage.Position { Election: var reportedElection }
-                when !term.Reports.IsKnown(reportedElection) && !term.Partitions.IsPending(link.Id, reportedElection):
+                when !term.Reports.IsKnown(reportedElection)
+                    && !term.Partitions.IsPending(link.Id, reportedElection)
+                    && !term.Rejections.Has(link.Id, reportedElection):
                 return false;
             case SessionMessage.Began began:
                 term.Releases.Began(began.Election, began.Term);

@@ -61,6 +61,12 @@ public sealed record ClusterStatus
     /// <summary>A summary of each partition set, sorted by name. <see cref="Elections"/> includes its partitions' elections.</summary>
     public IReadOnlyList<PartitionSetStatus> PartitionSets { get; init => field = value ?? []; } = [];
 
+    /// <summary>
+    /// The registrations that the coordinator currently rejects, sorted by member. At most 10 per member and 100 in total are listed. The
+    /// list is not replicated, so it is empty for a moment after the coordinator changes.
+    /// </summary>
+    public IReadOnlyList<RejectedRegistration> RejectedRegistrations { get; init => field = value ?? []; } = [];
+
     /// <summary>The number of the newest record of the audit trail.</summary>
     public required long AuditCount { get; init; }
 

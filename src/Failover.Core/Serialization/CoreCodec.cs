@@ -49,6 +49,10 @@ internal static class CoreCodec
             Complete(message, registrations.Items);
             Complete<SessionMessage, PartitionRegistration>(message, [.. registrations.PartitionSets ?? []]);
         }
+        else if (message is SessionMessage.Rejections rejections)
+        {
+            Complete(message, rejections.Items);
+        }
 
         return MessageRules.IsValid(message)
             ? message

@@ -20,6 +20,7 @@ internal sealed class MemberSession
     private readonly RenewalSender _renewals;
 
     private ClusterState _state = ClusterState.Initial;
+    private bool _hasRejections;
 
     public MemberSession(MemberSettings settings)
     {
@@ -113,6 +114,10 @@ internal sealed class MemberSession
                 break;
             case SessionMessage.RegistrationRejected rejected:
                 Output(new SessionOutput.RegistrationRejected(rejected.Name, rejected.Reason));
+                break;
+            case SessionMessage.Rejections rejections:
+                _hasRejections = !rejections.Items.IsEmpty;
+                Output(new SessionOutput.RejectionsChanged(rejections.Items));
                 break;
             case SessionMessage.Confirmed confirmed when IsOpen:
                 OnConfirmed(confirmed.Number, now);
@@ -283,6 +288,11 @@ internal sealed class MemberSession
     private void OnWelcome(SessionMessage.Welcome welcome, TimeSpan now)
     {
         _channel.Open(welcome.MaxFormat);
+        if (_hasRejections)
+        {
+            _hasRejections = false;
+            Output(new SessionOutput.RejectionsChanged([]));
+        }
 
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
         _renewals.Renew(now);

@@ -64,6 +64,7 @@ internal sealed record MemberSettings
         {
             Origin = session.IsJoined ? state.Origin : null,
             HasPolicies = true,
+            ReadsRejections = true,
             MaxFormat = DataFormat.Latest,
             ClusterAddress = ClusterAddress,
         };

@@ -17,6 +17,7 @@ namespace Failover.Sessions;
 [JsonDerivedType(typeof(Outdated), "outdated")]
 [JsonDerivedType(typeof(Rejected), "notwelcome")]
 [JsonDerivedType(typeof(RegistrationRejected), "enrolment-rejected")]
+[JsonDerivedType(typeof(Rejections), "rejections")]
 [JsonDerivedType(typeof(Confirmed), "confirmed")]
 [JsonDerivedType(typeof(Release), "release")]
 [JsonDerivedType(typeof(CommandResponse), "answer")]
@@ -54,6 +55,9 @@ internal abstract record SessionMessage
 
         /// <summary>The latest <see cref="DataFormat"/> that the member supports, or 0 from an earlier release.</summary>
         public int MaxFormat { get; init; }
+
+        /// <summary>Whether the member supports <see cref="Rejections"/>. An earlier release would close the channel on it.</summary>
+        public bool ReadsRejections { get; init; }
     }
 
     /// <summary>From a member, after the handshake: the elections for which it is a candidate.</summary>
@@ -121,6 +125,9 @@ internal abstract record SessionMessage
 
     /// <summary>From the coordinator: why the member is not a candidate of an election or a partition set.</summary>
     public sealed record RegistrationRejected(string Name, string Reason) : SessionMessage;
+
+    /// <summary>From the coordinator: a summary of all members' rejected registrations. It is empty when a channel opens.</summary>
+    public sealed record Rejections(ImmutableArray<RejectedRegistration> Items) : SessionMessage;
 
     /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;

@@ -51,6 +51,9 @@ internal abstract record SessionOutput
     /// <summary>This member is not a candidate of an election or a partition set, for the given reason.</summary>
     public sealed record RegistrationRejected(string Name, string Reason) : SessionOutput;
 
+    /// <summary>The summary of all members' rejected registrations has changed.</summary>
+    public sealed record RejectionsChanged(IReadOnlyList<RejectedRegistration> Items) : SessionOutput;
+
     /// <summary>The session has ended permanently, and this member holds no leadership.</summary>
     public sealed record Stopped : SessionOutput;
 }

@@ -19,7 +19,8 @@ internal static class ClusterStatusMapping
         string? coordinator,
         Outage? outage,
         SessionLease? lease,
-        ICertificateValidity? certificates)
+        ICertificateValidity? certificates,
+        IReadOnlyList<RejectedRegistration> rejections)
     {
         var leaseRemaining = lease?.Remaining;
         var elections = ElectionStatusMapping.Elections(state);
@@ -38,6 +39,7 @@ internal static class ClusterStatusMapping
             Members = Members(state, voters, coordinator),
             Elections = elections,
             PartitionSets = PartitionSetStatus.Summarize(elections),
+            RejectedRegistrations = rejections,
             AuditCount = state.Audit.Count,
             AuditHead = state.Audit.Head,
             CertificateBegins = certificates?.Begins,

@@ -36,7 +36,7 @@ internal sealed class FailoverOperations(
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
     public ClusterStatus Status => ClusterStatusMapping.Of(
-        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
+        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections);
 
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 

@@ -78,6 +78,9 @@ internal sealed class CoordinatorRole(
             case CoordinatorOutput.Send send:
                 context.Channels.Send(send.Channel, send.Message);
                 break;
+            case CoordinatorOutput.NamesDifferInCase names:
+                logger.NamesDifferInCase(names.Warning);
+                break;
             case CoordinatorOutput.CloseChannel close:
                 context.Channels.Close(close.Channel);
                 break;

@@ -79,6 +79,10 @@ internal sealed class SessionRole(
             case SessionOutput.RegistrationRejected rejected:
                 logger.EnrolmentRejected(rejected.Name, rejected.Reason);
                 break;
+            case SessionOutput.RejectionsChanged rejections:
+                context.Feed.Rejections = rejections.Items;
+                context.Feed.Signal();
+                break;
             case SessionOutput.Stopped:
                 _stopped.TrySetResult();
                 break;

@@ -1,5 +1,6 @@
 using Failover.Audit;
 using Failover.Elections;
+using Failover.Operations;
 
 namespace Failover.Membership;
 
@@ -24,6 +25,13 @@ internal sealed class ClusterFeed
         get => Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }
+
+    /// <inheritdoc cref="ClusterStatus.RejectedRegistrations"/>
+    public IReadOnlyList<RejectedRegistration> Rejections
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = [];
 
     /// <summary>Why this member cannot lead; null while this member has a session or the cause is unknown.</summary>
     public Outage? Outage

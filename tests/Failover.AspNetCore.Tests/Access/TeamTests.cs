@@ -23,6 +23,7 @@ public sealed class TeamTests : IAsyncLifetime
     {
         _host = await Teams.StartAsync();
         _host.Operations.Record("one", "two", "three", "four", "five", "six");
+        _host.Operations.Change(status => status with { RejectedRegistrations = [new("n1", Hidden, "its count differs")] });
     }
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();

@@ -182,6 +182,19 @@ public sealed class OverviewTests : IAsyncLifetime
         Assert.Equal(("change", "100"), (change["event"], change["data"]));
     }
 
+    [Fact]
+    public async Task Rejected_registrations_and_names_that_differ_only_in_case_are_warnings()
+    {
+        Assert.Empty((await ReadAsync("overview")).GetProperty("registrationWarnings").EnumerateArray());
+        Show(Led with { Name = "Shards" }, Led with { Name = "shards.0", Partition = new PartitionInfo("shards", 0, 1) });
+        _host.Operations.Change(status => status with { RejectedRegistrations = [new("w1", "Mail", "rename it")] });
+
+        Assert.Collection(
+            (await ReadAsync("overview")).GetProperty("registrationWarnings").EnumerateArray().Select(warning => warning.GetString()),
+            first => Assert.Equal("w1 is not a candidate of Mail: rename it.", first),
+            second => Assert.StartsWith("The names Shards and shards differ only in case", second, StringComparison.Ordinal));
+    }
+
     private void Show(params ElectionStatus[] elections) => _host.Operations.Change(status => status with { Elections = elections });
 
     private async Task<JsonElement> ReadAsync(string path) => await OperatorHost.ReadAsync(await _host.GetAsync($"/failover/{path}"));

@@ -20,6 +20,22 @@ public sealed class MonitoringTests
         Assert.Contains("dispatcher has had no leader for 3m 0s.", tool.Error.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("status", "Dispatcher", 0)]
+    [InlineData("status --check", "Dispatcher", 5)]
+    [InlineData("status --check --name dispatcher", "Dispatcher", 5)]
+    [InlineData("status --check --name dispatcher", "orders", 0)]
+    [InlineData("status --check --name orders", "orders", 1)]
+    public async Task A_rejected_registration_is_shown_with_its_fix_and_fails_the_check(string command, string name, int exitCode)
+    {
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Rejections = [new("w1", name, "rename it")] });
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(command.Split(' ')));
+        Assert.Contains(
+            $"w1 is not a candidate of {name}: rename it.", (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_connected_member_is_preferred_to_a_partitioned_one()
     {

@@ -33,6 +33,8 @@ internal sealed class FakeCluster
 
     public IReadOnlyList<AuditRecord> Records => _audit.Records;
 
+    public IReadOnlyList<RejectedRegistration> Rejections { get; set; } = [];
+
     public ClusterStatus Status => new()
     {
         ClusterId = "shop",
@@ -43,6 +45,7 @@ internal sealed class FakeCluster
         Index = 100,
         Members = Members,
         Elections = [Election],
+        RejectedRegistrations = Rejections,
         AuditCount = _audit.Count,
         AuditHead = _audit.Head,
     };

@@ -140,6 +140,7 @@ public sealed class CodecTests
             new SessionMessage.Outdated(4),
             new SessionMessage.Rejected("no"),
             new SessionMessage.RegistrationRejected("p", "no"),
+            new SessionMessage.Rejections([new RejectedRegistration("a", "p", "no")]),
             new SessionMessage.Confirmed(4),
             new SessionMessage.Release("e", 1, VacancyCause.Unhealthy, "disk"),
             new SessionMessage.CommandResponse(new OperatorResult("k", OperatorOutcome.Done, "done", "e", 3) { Request = 3, Digest = "d", IsDryRun = true }),

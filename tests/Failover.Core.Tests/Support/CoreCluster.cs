@@ -40,6 +40,12 @@ internal sealed class CoreCluster
     /// <summary>Every rejection that a member would log.</summary>
     public List<(string Member, string Reason)> Rejections { get; } = [];
 
+    /// <summary>The rejected registrations in the status of each member that has received a summary.</summary>
+    public Dictionary<string, IReadOnlyList<RejectedRegistration>> Summaries { get; } = [];
+
+    /// <summary>Every warning that a coordinator, or a member whose handshake is rejected, would log.</summary>
+    public List<string> Warnings { get; } = [];
+
     /// <summary>The members whose handshake is that of an earlier release.</summary>
     public HashSet<string> Outdated { get; } = [];
 
@@ -136,7 +142,7 @@ internal sealed class CoreCluster
                 node.Session.Connected(Voter, node.Channel = ++_lastId, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
-                _coordinator.Received(send.Channel, hello with { MaxFormat = 0 }, _now);
+                _coordinator.Received(send.Channel, hello with { MaxFormat = 0, ReadsRejections = false }, _now);
                 break;
             case SessionOutput.Send send:
                 _coordinator.Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);
@@ -163,6 +169,12 @@ internal sealed class CoreCluster
             case SessionOutput.RegistrationRejected rejected:
                 Rejections.Add((node.Settings.Member, rejected.Reason));
                 break;
+            case SessionOutput.RejectionsChanged summary:
+                Summaries[node.Settings.Member] = summary.Items;
+                break;
+            case SessionOutput.Rejected rejected:
+                Warnings.Add(rejected.Reason);
+                break;
         }
     }
 
@@ -183,6 +195,9 @@ internal sealed class CoreCluster
             case CoordinatorOutput.Probe probe:
                 var process = _nodes.Find(node => node.Settings.Member == probe.Member)?.Settings.Process;
                 _coordinator.Probed(probe.Id, new ProbeResponse(Refused: false, process), _now);
+                break;
+            case CoordinatorOutput.NamesDifferInCase names:
+                Warnings.Add(names.Warning);
                 break;
             case CoordinatorOutput.Propose propose:
                 Log.Apply(CoreCodec.DecodeEntry(CoreCodec.Encode(new LogEntry(Voter, StateBuilder.At, propose.Commands))).Commands);

@@ -38,6 +38,9 @@ public sealed class PartitionTests
         Assert.Empty(cluster["n1"].GetPartitions(Orders));
         var view = cluster["n1"].Host.Services.GetRequiredService<IFailoverCluster>();
         await cluster.WaitUntilAsync(() => view.FindPartitionSet(Orders) is { Count: 4 }, () => "the committed count is unknown");
+        var operations = cluster["n1"].Host.Services.GetRequiredService<Failover.Operations.IFailoverOperations>();
+        await cluster.WaitUntilAsync(
+            () => operations.Status.RejectedRegistrations is [{ Member: "n1", Name: Orders }], () => "the status lacks the rejection");
     }
 
     [Fact]

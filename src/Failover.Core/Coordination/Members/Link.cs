@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Failover.Elections;
 using Failover.Sessions;
 
@@ -23,6 +24,12 @@ internal sealed class Link(int channel, SessionState session)
 
     /// <summary>Whether the member can evaluate custom policies for the coordinator.</summary>
     public bool HasPolicies { get; init; }
+
+    /// <summary>See <see cref="SessionMessage.Hello.ReadsRejections"/>.</summary>
+    public bool ReadsRejections { get; init; }
+
+    /// <summary>The summary of rejected registrations that the member has.</summary>
+    public ImmutableArray<RejectedRegistration> SentRejections { get; set; } = [];
 
     /// <summary>The latest <see cref="DataFormat"/> that the member supports.</summary>
     public int MaxFormat { get => Math.Max(field, DataFormat.WithVoterSet); init; }

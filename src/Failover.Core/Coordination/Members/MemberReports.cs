@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Failover.Elections;
 using Failover.Sessions;
 using Failover.Shared;
@@ -5,7 +6,7 @@ using Failover.Shared;
 namespace Failover.Coordination.Members;
 
 /// <summary>Buffers the registrations and health reports that members have sent but that are not in the log yet.</summary>
-internal sealed class MemberReports(TermContext context)
+internal sealed class MemberReports(TermContext context, NameIndex names, RegistrationRejections rejections)
 {
     /// <summary>
     /// The maximum number of registrations per entry, across all sessions. No renewal is confirmed while an entry is planned or applied, so
@@ -17,7 +18,10 @@ internal sealed class MemberReports(TermContext context)
 
     private readonly Dictionary<SessionId, RegistrationQueue> _registrations = [];
 
-    /// <summary>Why registrations of a session were dropped. Reported once per session.</summary>
+    /// <summary>The rejected registrations that may succeed once an election or a partition set has been removed.</summary>
+    private readonly Dictionary<SessionId, Dictionary<string, Registration>> _blocked = [];
+
+    /// <summary>Why registrations of a session were rejected. Audited once per session.</summary>
     private readonly Dictionary<SessionId, string> _skipped = [];
 
     private readonly Dictionary<SessionId, string?> _fitness = [];
@@ -35,18 +39,28 @@ internal sealed class MemberReports(TermContext context)
 
         foreach (var registration in registrations)
         {
+            _blocked.GetValueOrDefault(session)?.Remove(registration.Election);
             if (!IsWellFormed(registration))
             {
-                Skip(session, "a name in it is not well-formed", registration);
+                Reject(session, registration, "a name in it is not well-formed");
             }
             else if (own.Count >= MemberLimits.Elections && !own.Has(registration.Election))
             {
-                Skip(session, $"it is one of more than {MemberLimits.Elections}", registration);
+                Reject(session, registration, $"the member has more than {MemberLimits.Elections} elections; register fewer");
             }
             else
             {
                 own.Add(registration);
             }
+        }
+    }
+
+    /// <summary>Queues the rejected registrations again, because a removal may have freed a name or made room.</summary>
+    public void RetryRejected()
+    {
+        foreach (var (session, blocked) in _blocked)
+        {
+            Register(session, [.. blocked.Values]);
         }
     }
 
@@ -75,6 +89,7 @@ internal sealed class MemberReports(TermContext context)
     public void Forget(SessionId session)
     {
         _registrations.Remove(session);
+        _blocked.Remove(session);
         _skipped.Remove(session);
         _fitness.Remove(session);
     }
@@ -133,28 +148,25 @@ internal sealed class MemberReports(TermContext context)
         }
     }
 
-    /// <summary>Dequeues the next registrations that are missing from the state, dropping those that exceed the election limit.</summary>
+    /// <summary>Dequeues the next registrations that are missing from the state, and rejects those that cannot be added.</summary>
     private List<Registration> TakeMissing(ClusterState state, SessionState session, RegistrationQueue own, int max)
     {
         List<Registration> missing = [];
-        var room = MemberLimits.Elections - state.Elections.Count;
+        HashSet<string> created = new(StringComparer.OrdinalIgnoreCase);
         while (missing.Count < max && own.TryTake(out var registration))
         {
             var election = state.Elections.GetValueOrDefault(registration.Election);
-            if (PartitionRules.IsReserved(state, registration.Election))
+            var obstacle = PartitionRules.IsReserved(state, registration.Election)
+                ? "a partition set uses that name; rename the election, or register the partition set instead"
+                : election is null ? Create(state, registration.Election, created) : null;
+            if (obstacle is not null)
             {
-                const string why = "a partition set uses that name; rename the election, or register the partition set instead";
-                Skip(session.Id, why, registration);
-                if (context.Links.Of(session.Id) is { } link)
-                {
-                    context.Send(link, new SessionMessage.RegistrationRejected(registration.Election, why));
-                }
+                Block(session.Id, registration, obstacle);
+                continue;
             }
-            else if (election is null && room-- <= 0)
-            {
-                Skip(session.Id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", registration);
-            }
-            else if (!IsRegistered(election, session, registration))
+
+            rejections.Clear(session.Id, registration.Election);
+            if (!IsRegistered(election, session, registration))
             {
                 missing.Add(registration);
             }
@@ -163,12 +175,43 @@ internal sealed class MemberReports(TermContext context)
         return missing;
     }
 
-    private void Skip(SessionId session, string why, Registration registration)
+    /// <summary>Adds a new name to those that the next command creates. Returns why that is impossible, or null.</summary>
+    private string? Create(ClusterState state, string name, HashSet<string> created)
+    {
+        if ((created.TryGetValue(name, out var planned) ? planned : names.FindOtherSpelling(state, name)) is { } existing)
+        {
+            return NameIndex.DescribeConflict(state, existing);
+        }
+
+        if (state.Elections.Count + created.Count >= MemberLimits.Elections)
+        {
+            return $"this cluster has {MemberLimits.Elections} elections, which is the limit; " +
+                "remove obsolete ones with 'failover remove-election'";
+        }
+
+        created.Add(name);
+        return null;
+    }
+
+    private void Block(SessionId session, Registration registration, string why)
+    {
+        Reject(session, registration, why);
+        if (rejections.Has(session, registration.Election))
+        {
+            (CollectionsMarshal.GetValueRefOrAddDefault(_blocked, session, out _) ??= [])[registration.Election] = registration;
+        }
+    }
+
+    /// <summary>Rejects a registration, and audits the session's first rejection.</summary>
+    private void Reject(SessionId session, Registration registration, string why)
     {
         var name = registration.Election.Length > NameSyntax.MaxLength
             ? $"{registration.Election[..NameSyntax.MaxLength]}…"
             : registration.Election;
-        _skipped.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
+        if (rejections.Reject(session, name, why))
+        {
+            _skipped.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
+        }
     }
 
     private static bool IsRegistered(ElectionState? election, SessionState session, Registration registration) =>

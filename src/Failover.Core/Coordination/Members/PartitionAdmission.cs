@@ -8,10 +8,10 @@ namespace Failover.Coordination.Members;
 /// Proposes members' registrations for partition sets. A rejected registration stays pending, so that it takes effect as soon as the
 /// obstacle is gone, for example when a set with another count has been removed.
 /// </summary>
-internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
+internal sealed class PartitionAdmission(TermContext context, NameIndex names, RegistrationRejections rejections, Balancer balancer)
 {
-    /// <summary>The registrations that are not committed yet, each with the last reason that the member was given.</summary>
-    private readonly Dictionary<(SessionId Session, string Set), (PartitionRegistration Registration, string? Rejection)> _pending = [];
+    /// <summary>The registrations that are not committed yet.</summary>
+    private readonly Dictionary<(SessionId Session, string Set), PartitionRegistration> _pending = [];
 
     /// <summary>Whether a registration did not fit into the entry being planned.</summary>
     public bool HasWaiting { get; private set; }
@@ -19,14 +19,22 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
     /// <summary>Whether the election is a partition for which the session's registration is not committed yet.</summary>
     public bool IsPending(SessionId session, string election) =>
         _pending.TryGetValue((session, election[..Math.Max(0, election.LastIndexOf('.'))]), out var pending)
-        && pending.Registration.ToSet() is var set
+        && pending.ToSet() is var set
         && PartitionSet.Find(new Dictionary<string, PartitionSet> { [set.Name] = set }, election) is not null;
 
     public void Register(SessionId session, IEnumerable<PartitionRegistration> registrations)
     {
-        foreach (var registration in registrations.Where(IsWellFormed).Take(MemberLimits.Elections - _pending.Count))
+        foreach (var registration in registrations.Where(IsWellFormed))
         {
-            _pending[(session, registration.Settings.Election)] = (registration, null);
+            var key = (session, Set: registration.Settings.Election);
+            if (_pending.Count < MemberLimits.Elections || _pending.ContainsKey(key))
+            {
+                _pending[key] = registration;
+            }
+            else
+            {
+                rejections.Reject(session, key.Set, $"{MemberLimits.Elections} registrations for partition sets are pending; use fewer sets");
+            }
         }
     }
 
@@ -34,7 +42,7 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
     {
         HasWaiting = false;
         var room = MemberReports.RegistrationsPerEntry;
-        foreach (var (key, (registration, reported)) in _pending.ToArray())
+        foreach (var (key, registration) in _pending.ToArray())
         {
             if (plan.State.Find(key.Session) is not { } session)
             {
@@ -43,6 +51,7 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
             else if (PartitionRules.IsRegistered(context.State, session, key.Set))
             {
                 _pending.Remove(key);
+                rejections.Clear(key.Session, key.Set);
                 balancer.RequestForSet(key.Session, registration.Settings);
             }
             else if (room <= 0 || plan.IsFull)
@@ -59,10 +68,9 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
                     plan.Add(new Command.RegisterPartitions(key.Session, registration));
                     room -= registration.Count;
                 }
-                else if (rejection is not null && rejection != reported)
+                else if (rejection is not null && rejections.Reject(key.Session, key.Set, rejection))
                 {
-                    _pending[key] = (registration, rejection);
-                    Reject(plan, key.Session, key.Set, rejection);
+                    Audit(plan, key.Session, key.Set, rejection);
                 }
             }
         }
@@ -74,17 +82,18 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
     private (bool MustWait, string? Rejection) Check(ClusterState state, PartitionRegistration registration) =>
         PartitionRules.FindObstacle(state, registration) is { } obstacle ? (false, obstacle)
         : state.PartitionSets.ContainsKey(registration.Settings.Election) ? (false, null)
+        : FindOtherSpelling(state, registration.ToSet()) is { } existing ? (false, NameIndex.DescribeConflict(state, existing))
         : state.Elections.Count + registration.Count > MemberLimits.Elections
             ? (false, $"the cluster would exceed its limit of {MemberLimits.Elections} elections; use fewer partitions")
         : FormatGate.Check(context, state);
 
-    private void Reject(EntryPlan plan, SessionId session, string set, string reason)
-    {
-        if (context.Links.Of(session) is { } link)
-        {
-            context.Send(link, new SessionMessage.RegistrationRejected(set, reason));
-        }
+    private string? FindOtherSpelling(ClusterState state, PartitionSet set) =>
+        set.Partitions.Select(partition => partition.Election).Prepend(set.Name)
+            .Select(name => names.FindOtherSpelling(state, name))
+            .FirstOrDefault(existing => existing is not null);
 
+    private static void Audit(EntryPlan plan, SessionId session, string set, string reason)
+    {
         // The fixed key limits this to one audit record per session and set.
         var by = new OperatorNote(session.Member, Reason: null, $"partitions-{set}-{session}", OperatorNote.Application);
         plan.Add(new Command.Refuse(set, by, $"{session.Member} is not a candidate of {set}: {reason}") { Verb = "enrol" });

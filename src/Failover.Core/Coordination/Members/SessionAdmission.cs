@@ -200,6 +200,12 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             return $"'{id.Member}' is the name of a voter; give the joining process a different name";
         }
 
+        if (FindOtherSpelling(id.Member) is { } existing)
+        {
+            return $"the cluster already has a member '{existing}', which differs from '{id.Member}' only in case; " +
+                "use that spelling if it is the same member, or another name";
+        }
+
         if (link.Origin is not null && link.Origin != context.State.Origin)
         {
             return $"'{id.Member}' still holds state from before the cluster was reinitialized";
@@ -210,6 +216,12 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
                 + "otherwise, give each process a unique name"
             : null;
     }
+
+    /// <summary>Returns the name of a known or connecting member that differs from a new name only in case, or null.</summary>
+    private string? FindOtherSpelling(string member) => context.State.Members.ContainsKey(member)
+        ? null
+        : context.Voters.Concat(context.State.Members.Keys).Concat(context.Links.All.Select(link => link.Id.Member))
+            .FirstOrDefault(other => other != member && other.Equals(member, StringComparison.OrdinalIgnoreCase));
 
     private bool CanProbe(Link link) =>
         link.Session is not { IsJoined: true, EndPoint: null }

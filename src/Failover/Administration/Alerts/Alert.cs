@@ -17,6 +17,8 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string MajorityAgain = "majority-again";
     public const string VoterDown = "voter-down";
     public const string VoterUp = "voter-up";
+    public const string RegistrationRejected = "registration-rejected";
+    public const string RegistrationResolved = "registration-resolved";
     public const string Test = "test";
 
     /// <summary>The voter that the event is about, or null.</summary>

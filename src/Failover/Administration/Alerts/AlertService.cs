@@ -39,12 +39,15 @@ internal sealed class AlertService(
         var alerts = options.Value.Alerts;
         var watch = new AlertWatch(alerts.NobodyLeadsFor);
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
+        var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var began = time.GetTimestamp();
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false))
         {
             var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
-            foreach (var alert in watch.Evaluate(status, now, feed.Abandonment).Concat(voters.Evaluate(status, state, now)))
+            foreach (var alert in watch.Evaluate(status, now, feed.Abandonment)
+                .Concat(voters.Evaluate(status, state, now))
+                .Concat(registrations.Evaluate(status, state, now)))
             {
                 Array.ForEach(deliveries, delivery => delivery.Post(alert));
             }

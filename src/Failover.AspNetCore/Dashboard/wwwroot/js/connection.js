@@ -77,9 +77,10 @@ export class Connection {
     } else if (status) {
       this.#line.className = 'connection good';
       this.#text.textContent = `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`;
-      this.#notice.hidden = !status.voterWarning;
+      const warnings = [status.voterWarning, ...status.registrationWarnings ?? []].filter(Boolean);
+      this.#notice.hidden = warnings.length === 0;
       this.#notice.classList.remove('bad');
-      update(this.#notice, status.voterWarning ? h('p', null, h('strong', null, bdi(status.voterWarning))) : null);
+      update(this.#notice, warnings.map(warning => h('p', null, h('strong', null, bdi(warning)))));
     }
   }
 
