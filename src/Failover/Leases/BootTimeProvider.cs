@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Failover.Leases;
@@ -6,45 +7,51 @@ namespace Failover.Leases;
 /// A system clock whose timestamps include time spent suspended, so that a lease expires while the machine sleeps. Thread-safe.
 /// </summary>
 /// <remarks>
-/// <para>Uses <c>CLOCK_BOOTTIME</c> on Linux and <see cref="TimeProvider.System"/> elsewhere. The latter includes sleep on Windows (the
-/// performance counter does), but not on macOS.</para>
+/// <para>Uses <c>CLOCK_BOOTTIME</c> on Linux, <c>CLOCK_MONOTONIC_RAW</c> on macOS, and <see cref="TimeProvider.System"/> elsewhere. On
+/// Windows that is the performance counter, which includes sleep.</para>
 /// <para>No clock in a virtual machine counts time during which the hypervisor pauses it. After resuming, the process treats its lease as
-/// valid for the time that it had left, as does a Mac after waking. In these cases only the fencing token and
-/// <see cref="ILeaderElection.ConfirmAsync"/> provide protection.</para>
+/// valid for the time that it had left. Only the fencing token and <see cref="ILeaderElection.ConfirmAsync"/> protect against that.</para>
 /// </remarks>
 internal sealed partial class BootTimeProvider : TimeProvider
 {
-    private const int ClockBootTime = 7;
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    private readonly bool _hasBootTime = OperatingSystem.IsLinux() && TryReadBootTime(out _);
+    private readonly int? _clock;
 
     private BootTimeProvider()
     {
+        var clock = OperatingSystem.IsLinux() ? ClockOf(OSPlatform.Linux) : OperatingSystem.IsMacOS() ? ClockOf(OSPlatform.OSX) : null;
+        _clock = clock is { } id && TryRead(id, out _) ? id : null;
     }
 
     public static BootTimeProvider Instance { get; } = new();
 
     /// <inheritdoc />
-    public override long TimestampFrequency => _hasBootTime ? NanosecondsPerSecond : base.TimestampFrequency;
+    public override long TimestampFrequency => _clock is null ? base.TimestampFrequency : NanosecondsPerSecond;
+
+    /// <summary>Returns the id of a platform's monotonic clock that keeps running during sleep, or null if none is needed or known.</summary>
+    public static int? ClockOf(OSPlatform platform) => platform == OSPlatform.Linux ? 7 : platform == OSPlatform.OSX ? 4 : null;
 
     /// <inheritdoc />
     public override long GetTimestamp()
     {
-        if (!_hasBootTime)
+        if (_clock is not { } clock)
         {
             return base.GetTimestamp();
         }
 
         // Not expected to fail, because the same call succeeded at startup.
-        return TryReadBootTime(out var timestamp)
+        return TryRead(clock, out var timestamp)
             ? timestamp
-            : throw new InvalidOperationException($"clock_gettime(CLOCK_BOOTTIME) failed with error {Marshal.GetLastSystemError()}.");
+            : throw new InvalidOperationException($"clock_gettime({clock}) failed with error {Marshal.GetLastSystemError()}.");
     }
 
-    private static bool TryReadBootTime(out long timestamp)
+    // The JIT binds a SuppressGCTransition import when it compiles the caller, even if the call never runs. Windows has no libc, so the
+    // call must stay in a method that is never compiled there.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool TryRead(int clock, out long timestamp)
     {
-        var succeeded = ClockGetTime(ClockBootTime, out var time) == 0;
+        var succeeded = ClockGetTime(clock, out var time) == 0;
         timestamp = ((long)time.Seconds * NanosecondsPerSecond) + time.Nanoseconds;
         return succeeded;
     }

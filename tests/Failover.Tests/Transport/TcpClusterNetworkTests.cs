@@ -71,6 +71,35 @@ public sealed class TcpClusterNetworkTests
     }
 
     [Fact]
+    public async Task A_name_with_two_addresses_cannot_be_listened_on_twice()
+    {
+        Requires.SeveralLoopbackAddresses();
+        var network = new TcpClusterNetwork(
+            TimeProvider.System, _ => Task.FromResult<IPAddress[]>([IPAddress.Loopback, IPAddress.Parse("127.0.0.2")]));
+        await using var first = await network.BindAsync(new DnsEndPoint("localhost", 0), Cancellation);
+        var name = new DnsEndPoint("localhost", ((IPEndPoint)first.EndPoint).Port);
+
+        var inUse = await Assert.ThrowsAsync<SocketException>(() => network.BindAsync(name, Cancellation).AsTask());
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, inUse.SocketErrorCode);
+    }
+
+    [Fact]
+    public void An_unsupported_socket_option_does_not_prevent_the_others()
+    {
+        // A UDP socket rejects every TCP option.
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        Assert.Throws<SocketException>(() => socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, 3));
+
+        SocketTuning.Configure(socket);
+
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.NotEqual(0, (int)socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive)!);
+        }
+    }
+
+    [Fact]
     public async Task A_connect_without_a_listener_is_refused_and_a_cancelled_one_is_not()
     {
         var listener = await _network.BindAsync(AnyPort, Cancellation);
@@ -143,7 +172,7 @@ public sealed class TcpClusterNetworkTests
     [Fact]
     public async Task A_killed_process_is_seen_at_once()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "It takes a shell with /dev/tcp.");
+        Requires.Unix("a shell with /dev/tcp");
         await using var cluster = new PortCluster();
         var port = await cluster.StartAsync("a");
         var request = new HandshakeRequest(ProtocolVersions.Current, StreamKind.Session, "test", new("b", Guid.NewGuid()), "a").Encode();

@@ -22,9 +22,10 @@ internal static class SocketTuning
     private static bool IsOldWindows => OperatingSystem.IsWindows() && !OperatingSystem.IsWindowsVersionAtLeast(10, 0, 16299);
 
     /// <summary>Disables Nagle's algorithm, and enables keep-alives that detect a dead host in about 30 s.</summary>
+    /// <remarks>Every option is optional, because leases detect failures without them.</remarks>
     public static void Configure(Socket socket)
     {
-        socket.NoDelay = true;
+        Try(() => socket.NoDelay = true);
         if (IsOldWindows)
         {
             // The retry count is fixed at ten here, so use a shorter interval.
@@ -32,14 +33,15 @@ internal static class SocketTuning
             BinaryPrimitives.WriteInt32LittleEndian(values, 1);
             BinaryPrimitives.WriteInt32LittleEndian(values.AsSpan(sizeof(int)), KeepAliveAfterSeconds * 1_000);
             BinaryPrimitives.WriteInt32LittleEndian(values.AsSpan(2 * sizeof(int)), KeepAliveEverySeconds * 1_000 / 2);
-            socket.IOControl(IOControlCode.KeepAliveValues, values, null);
+            var code = IOControlCode.KeepAliveValues;
+            Try(() => socket.IOControl(code, values, null));
             return;
         }
 
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveAfterSeconds);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, KeepAliveEverySeconds);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, KeepAliveTries);
+        Try(() => socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true));
+        Try(() => socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveAfterSeconds));
+        Try(() => socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, KeepAliveEverySeconds));
+        Try(() => socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, KeepAliveTries));
     }
 
     /// <summary>
@@ -63,18 +65,22 @@ internal static class SocketTuning
     /// </summary>
     public static void ReportRefusalAtOnce(Socket socket)
     {
-        if (!OperatingSystem.IsWindows() || IsOldWindows)
+        if (OperatingSystem.IsWindows() && !IsOldWindows)
         {
-            return;
+            // Without this option, a crash is detected when the lease expires.
+            Try(() => socket.IOControl(InitialRetransmission, NoRetransmission, null));
         }
+    }
 
+    private static void Try(Action setOption)
+    {
         try
         {
-            socket.IOControl(InitialRetransmission, NoRetransmission, null);
+            setOption();
         }
         catch (SocketException)
         {
-            // Without this option, a crash is detected when the lease expires.
+            // The system lacks the option, or the connection has closed, which its first read reports.
         }
     }
 }

@@ -72,6 +72,12 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             {
                 socket?.Dispose();
                 failure = exception;
+
+                // If "localhost" has two addresses, a duplicate of this member would otherwise listen on the second one.
+                if (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
+                {
+                    break;
+                }
             }
         }
 
@@ -189,7 +195,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         }
     }
 
-    private static async Task<IEnumerable<IPEndPoint>> ResolveForBindingAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    private async Task<IEnumerable<IPEndPoint>> ResolveForBindingAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
         if (endpoint is DnsEndPoint { Host: var host, Port: var port } && !IPAddress.TryParse(host, out _)
             && !host.Equals("localhost", StringComparison.OrdinalIgnoreCase))
@@ -201,14 +207,14 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         return await ResolveAsync(endpoint, cancellationToken).ConfigureAwait(false);
     }
 
-    private static async Task<IEnumerable<IPEndPoint>> ResolveAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    private async Task<IEnumerable<IPEndPoint>> ResolveAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
         switch (endpoint)
         {
             case IPEndPoint address:
                 return [address];
             case DnsEndPoint name:
-                var addresses = await Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, cancellationToken).ConfigureAwait(false);
+                var addresses = await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken).ConfigureAwait(false);
                 return addresses.Select(address => new IPEndPoint(address, name.Port));
             default:
                 throw new NotSupportedException($"The address '{endpoint}' is neither an IP address nor a host name with a port.");

@@ -1,0 +1,17 @@
+namespace Failover.TestSupport;
+
+/// <summary>Skips the current test on a platform that lacks something. <c>feature</c> names it, such as "a POSIX shell".</summary>
+internal static class Requires
+{
+    public static void Linux(string feature) => Assert.SkipUnless(OperatingSystem.IsLinux(), $"Requires Linux, for {feature}.");
+
+    public static void Unix(string feature) => Assert.SkipWhen(OperatingSystem.IsWindows(), $"Requires Linux or macOS, for {feature}.");
+
+    public static void Windows(string feature) => Assert.SkipUnless(OperatingSystem.IsWindows(), $"Requires Windows, for {feature}.");
+
+    public static void SymbolicLinks() => Unix("symbolic links, which need a privilege on Windows");
+
+    /// <summary>For addresses such as 127.0.0.2.</summary>
+    public static void SeveralLoopbackAddresses() =>
+        Assert.SkipWhen(OperatingSystem.IsMacOS(), "Requires Linux or Windows, because 127.0.0.1 is the only IPv4 loopback address of macOS.");
+}
