@@ -15,8 +15,8 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
-if sys.version_info < (3, 10) or os.name != "posix":
-    sys.exit("This demo requires Python 3.10 or later on Linux, macOS or WSL.")
+if sys.version_info < (3, 10):
+    sys.exit("This demo requires Python 3.10 or later.")
 
 sys.dont_write_bytecode = True
 from worker import REQUEST_ERRORS, count_primes, fetch  # noqa: E402
@@ -24,8 +24,17 @@ from worker import REQUEST_ERRORS, count_primes, fetch  # noqa: E402
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 MEMBERS = ["n1", "n2", "n3"]
-STOP_SIGNALS = [signal.SIGINT, signal.SIGTERM, signal.SIGHUP]
 TIMEOUT_SECONDS = 120
+
+# The children get their own process group or session, so that Ctrl+C reaches only this script.
+if sys.platform == "win32":
+    STOP_SIGNALS = [signal.SIGINT, signal.SIGTERM, signal.SIGBREAK]
+    KILL_SIGNAL = signal.SIGTERM  # os.kill calls TerminateProcess.
+    CREATION_FLAGS = subprocess.CREATE_NEW_PROCESS_GROUP
+else:
+    STOP_SIGNALS = [signal.SIGINT, signal.SIGTERM, signal.SIGHUP]
+    KILL_SIGNAL = signal.SIGKILL
+    CREATION_FLAGS = 0
 
 
 def say(text: str) -> None:
@@ -55,7 +64,11 @@ class Demo:
     def __init__(self, cli: Path, cleanup: ExitStack) -> None:
         self.cleanup = cleanup
         self.failover = ["dotnet", str(cli)]
-        self.directory = cleanup.enter_context(tempfile.TemporaryDirectory(prefix="failover-python-"))
+
+        # On Windows, a killed process can keep its files open for a moment.
+        temporary = tempfile.TemporaryDirectory(prefix="failover-python-", ignore_cleanup_errors=sys.platform == "win32")
+        self.directory = cleanup.enter_context(temporary)
+        self.ports: set[int] = set()
         self.database = f"{self.directory}/tasks.db"
         self.urls = [f"http://127.0.0.1:{self.reserve_port()}" for _ in MEMBERS]
         self.processes: list[subprocess.Popen[str]] = []
@@ -63,7 +76,7 @@ class Demo:
 
         # The user's own cluster settings must not apply, and temporary files must end up in the directory that is deleted.
         self.environment = {name: value for name, value in os.environ.items() if not name.upper().startswith("FAILOVER_")}
-        self.environment.update(TMPDIR=self.directory, FAILOVER_CONFIG=f"{self.directory}/contexts.json")
+        self.environment.update(TMPDIR=self.directory, TMP=self.directory, FAILOVER_CONFIG=f"{self.directory}/contexts.json")
 
     def reserve_port(self) -> int:
         reservation = self.cleanup.enter_context(socket.socket())
@@ -72,11 +85,14 @@ class Demo:
         port: int = reservation.getsockname()[1]
         if sys.platform != "linux":  # Only Linux lets a server listen on a port while it stays reserved.
             reservation.close()
+        if port in self.ports:
+            return self.reserve_port()
+        self.ports.add(port)
         return port
 
     def start(self, *command: str) -> None:
         process = subprocess.Popen(
-            command, cwd=HERE, env=self.environment, start_new_session=True, text=True, errors="replace",
+            command, cwd=HERE, env=self.environment, start_new_session=True, creationflags=CREATION_FLAGS, text=True, errors="replace",
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         reader = threading.Thread(target=self.read_output, args=(process,))
 
@@ -119,7 +135,7 @@ class Demo:
 
     def kill_server(self) -> Any:
         server = self.server_status()
-        os.kill(server["pid"], signal.SIGKILL)
+        os.kill(server["pid"], KILL_SIGNAL)
         return server
 
     def approve_if_requested(self) -> bool:
@@ -155,7 +171,7 @@ class Demo:
         self.wait_for("the first results", lambda: len(self.completed()) >= 6)
 
         killed = self.wait_for("a server to kill", self.kill_server)
-        say(f"Killed the server of term {killed['term']} with SIGKILL. Five more tasks arrive")
+        say(f"Killed the server of term {killed['term']}. Five more tasks arrive")
         self.submit(range(16, 21))
         self.wait_for("the remaining results", lambda: len(self.completed()) == 20)
 

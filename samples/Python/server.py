@@ -75,7 +75,8 @@ class Handler(BaseHTTPRequestHandler):
 
 
 class Server(socketserver.ThreadingTCPServer):
-    allow_reuse_address = daemon_threads = True
+    daemon_threads = True
+    allow_reuse_address = sys.platform != "win32"  # On Windows, the option would let two servers share the port.
 
 
 if __name__ == "__main__":

@@ -1,12 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.Versioning;
 using Failover.Testing;
 
 namespace Samples.Tests;
 
 /// <summary>Runs <c>samples/Python/demo.py</c>, which checks the results and the fence itself.</summary>
-[SupportedOSPlatform("linux")]
 public sealed class PythonSampleTests : IAsyncDisposable
 {
     private const ProcessSignal Interrupt = (ProcessSignal)2;
@@ -45,6 +43,7 @@ public sealed class PythonSampleTests : IAsyncDisposable
     [MoreFact]
     public async Task Ctrl_C_leaves_no_processes_or_files()
     {
+        Requires.Unix("SIGINT");
         var demo = Start("automatic");
         await Task.WhenAny(_working.Task, demo.Exited).WaitAsync(HangTimeout, TestContext.Current.CancellationToken);
 
@@ -76,11 +75,16 @@ public sealed class PythonSampleTests : IAsyncDisposable
 
     private MemberProcess Start(string policy)
     {
-        var python = Environment.GetEnvironmentVariable("PATH")?.Split(':').Select(directory => Path.Combine(directory, "python3"));
-        Assert.SkipUnless(OperatingSystem.IsLinux() && python?.Any(File.Exists) == true, "Requires Linux and python3.");
+        // Windows has a placeholder python.exe in WindowsApps, which only opens the Store, and macOS has 3.9 in /usr/bin.
+        var python = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
+            .Where(directory => !directory.Contains("WindowsApps", StringComparison.Ordinal))
+            .Where(directory => !(OperatingSystem.IsMacOS() && directory == "/usr/bin"))
+            .Select(directory => Path.Combine(directory, OperatingSystem.IsWindows() ? "python.exe" : "python3"))
+            .FirstOrDefault(File.Exists);
+        Assert.SkipWhen(python is null, "Requires Python 3.10 or later.");
         return _demo = MemberProcess.Start(
             "demo",
-            "python3",
+            python,
             [Path.Combine(Repository.Root, "samples/Python/demo.py"), "--policy", policy, "--cli", RunningSample.PathOf("Failover.Cli")],
             line =>
             {
@@ -102,7 +106,7 @@ public sealed class PythonSampleTests : IAsyncDisposable
 
         // The members and the server have the temporary directory in their arguments.
         Assert.DoesNotContain(
-            Directory.EnumerateDirectories("/proc").Select(ReadCommandLine),
+            OperatingSystem.IsLinux() ? Directory.EnumerateDirectories("/proc").Select(ReadCommandLine) : [],
             line => line.Contains(_temp.FullName, StringComparison.Ordinal));
     }
 }
