@@ -7,13 +7,6 @@ using TaskDispatch.Cluster;
 const int MinThreads = 32;
 
 // Injects the same faults into several clusters at once, to compare the costs and benefits of the promotion policies.
-if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS())
-{
-    Console.Error.WriteLine(
-        "The comparison sends POSIX signals to its processes (SIGKILL, SIGSTOP, SIGTERM), so it runs on Linux and macOS. On Windows, " +
-        "use WSL.");
-    return 2;
-}
 
 // SQLite calls block their threads. Keep enough threads for everything else while the database is deliberately locked.
 ThreadPool.SetMinThreads(MinThreads, MinThreads);

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Demo.Faults;
 using Failover.Testing;
 using TaskDispatch.Cluster;
@@ -6,7 +5,6 @@ using TaskDispatch.Cluster;
 namespace Demo;
 
 /// <summary>Runs the demo under keyboard control.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
 {
     public async Task RunAsync()
@@ -16,7 +14,7 @@ internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
         await using var feed = new TaskFeed(cluster.Store, tasksPerSecond: 50, rounds: 2_000);
         feed.Start();
         narrator.Say($"Dashboard: {string.Join("  ", cluster.Names.Select(name => $"{cluster.Address(name)}/failover/"))}");
-        narrator.Say("k: kill the leader    h: hang it (SIGSTOP)    s: stop it gracefully    c: kill the coordinator");
+        narrator.Say("k: kill the leader    h: freeze it    s: stop it gracefully    c: kill the coordinator");
         narrator.Say("1-3: kill or restart that member    t: tasks    q: quit");
         while (Console.ReadKey(intercept: true).KeyChar is var key and not 'q')
         {

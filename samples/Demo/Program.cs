@@ -9,13 +9,6 @@ if (args is not ([] or ["--interactive"]))
     return 2;
 }
 
-if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS())
-{
-    Console.Error.WriteLine(
-        "The demo sends POSIX signals to its processes (SIGKILL, SIGSTOP, SIGTERM), so it runs on Linux and macOS. On Windows, use WSL.");
-    return 2;
-}
-
 var narrator = new Narrator(AnsiConsole.Console);
 narrator.Title("Failover: three processes share work. What happens when their leader fails?");
 await using var cluster = new DispatchCluster(3);

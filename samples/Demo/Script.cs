@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Demo.Faults;
 using TaskDispatch;
 using TaskDispatch.Cluster;
@@ -7,7 +6,6 @@ using TaskDispatch.Records;
 namespace Demo;
 
 /// <summary>Runs the demo unattended: injects four faults in sequence and reports the results.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class Script(DispatchCluster cluster, Narrator narrator)
 {
     private const double TasksPerSecond = 50;

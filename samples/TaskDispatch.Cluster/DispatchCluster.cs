@@ -138,7 +138,7 @@ public sealed class DispatchCluster : IAsyncDisposable
                     writer.WriteLine(line);
                 }
             },
-            _places[name].Surroundings);
+            _places[name].Surroundings with { WindowsStopLine = program is null ? EndWithParent.StopLine : null });
         _ = CloseAsync(process, writer, () => proxy?.Close(generation));
         return process;
     }

@@ -1,15 +1,13 @@
-using System.Runtime.Versioning;
 using Failover.Testing;
 using TaskDispatch.Records;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>Freezes members with SIGSTOP and controls whether they hold the database's write lock while frozen.</summary>
+/// <summary>Freezes members and controls whether they hold the database's write lock while frozen.</summary>
 /// <remarks>
 /// SQLite has a single write lock, which a frozen process holds until it resumes. A busy leader holds it much of the time because commits
 /// wait for the disk, so a freeze at a random moment often blocks the next leader as well. Cancellation leaves the member running.
 /// </remarks>
-[UnsupportedOSPlatform("windows")]
 public sealed class MemberFreezer(DispatchCluster cluster)
 {
     /// <summary>Time for a thread to finish the system call that it was in when the signal arrived.</summary>

@@ -4,8 +4,11 @@ namespace TaskDispatch;
 /// Exits this process when its standard input closes, so that it is not orphaned if the demo or test that started it is killed. Enabled by
 /// the <c>EndWithParent</c> setting.
 /// </summary>
-public sealed class EndWithParent : IHostedService
+public sealed class EndWithParent(IHostApplicationLifetime lifetime) : IHostedService
 {
+    /// <summary>The input line that stops the host gracefully. It takes the place of SIGTERM on Windows.</summary>
+    public const string StopLine = "stop";
+
     public Task StartAsync(CancellationToken cancellationToken)
     {
         new Thread(WaitForEnd) { IsBackground = true, Name = "End with parent" }.Start();
@@ -14,11 +17,14 @@ public sealed class EndWithParent : IHostedService
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private static void WaitForEnd()
+    private void WaitForEnd()
     {
-        while (Console.In.Read() >= 0)
+        while (Console.In.ReadLine() is { } line)
         {
-            // Discard any input.
+            if (line == StopLine)
+            {
+                lifetime.StopApplication();
+            }
         }
 
         Environment.Exit(2);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.Versioning;
 using Comparison.Faults;
 using Comparison.Measuring;
 using Comparison.Modes;
@@ -10,7 +9,6 @@ using TaskDispatch.Records;
 namespace Comparison.Columns;
 
 /// <summary>One cluster running in one mode, with its workload, faults and measurements. Thread-safe.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class Column : IAsyncDisposable
 {
     private const int Members = 3;

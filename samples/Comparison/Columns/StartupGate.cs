@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.Versioning;
 
 namespace Comparison.Columns;
 
@@ -7,7 +6,6 @@ namespace Comparison.Columns;
 /// Starts the clusters and their workload, and starts the counters once all are stable. JIT compilation in up to nine new processes can
 /// overload a small machine enough to disconnect members before any fault is injected.
 /// </summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class StartupGate(IReadOnlyList<Column> columns, Action<string> report)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Measuring;
 
@@ -47,7 +46,6 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     public static ExperimentFigures Hidden(Experiment experiment, string mode) =>
         new(mode, experiment.Predictions.TryGetValue(mode, out var predicted) ? predicted : null);
 
-    [UnsupportedOSPlatform("windows")]
     public static ExperimentFigures Of(Experiment experiment, Column column, LateWrites lateWrites, long now)
     {
         var own = column.Ledger.Vacancies(experiment.Began, now).Where(experiment.Caused).ToArray();
@@ -69,7 +67,6 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     }
 
     /// <summary>Whether the machine was overloaded: this process woke up late, or tasks were already delayed before the fault.</summary>
-    [UnsupportedOSPlatform("windows")]
     private static bool IsBusy(Experiment experiment, Column column) =>
         column.TimerDelay.WasTooLate(experiment.Began, experiment.Next)
         || CountWaited(column.Work.Since(experiment.Began - Before), experiment.Began - (long)WaitLimit.TotalNanoseconds) > 0;

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Faults;
 using Comparison.Modes;
@@ -6,7 +5,6 @@ using Comparison.Modes;
 namespace Comparison.Experiments;
 
 /// <summary>The experiments since the last reset, with their results. All times are in nanoseconds. Thread-safe.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 {
     private readonly Lock _lock = new();

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Failover.Testing;
 using TaskDispatch.Cluster;
@@ -7,7 +6,6 @@ using TaskDispatch.Records;
 namespace Comparison.Faults;
 
 /// <summary>Injects faults into the real processes and links of one cluster, and removes them again.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class FaultInjector(Column column)
 {
     private const double Loss = 0.15;

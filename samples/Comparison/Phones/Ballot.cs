@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 
 namespace Comparison.Phones;
@@ -7,7 +6,6 @@ namespace Comparison.Phones;
 internal sealed record Ballot(string Mode, long Request, int Revision)
 {
     /// <summary>Returns the ballot for a cluster's open request, or null if there is none.</summary>
-    [UnsupportedOSPlatform("windows")]
     public static Ballot? Of(Column column) =>
         column.State.Request is { } request ? new Ballot(column.Mode.Key, request.Number, request.Revision) : null;
 }

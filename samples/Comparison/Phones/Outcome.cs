@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Experiments;
 using TaskDispatch.Records;
@@ -15,7 +14,6 @@ namespace Comparison.Phones;
 internal sealed record Outcome(string? Member, double AfterSeconds, string OldLeader, bool IsReturn, bool IsFalse, Vote? Own)
 {
     /// <summary>Returns null until the first request has been closed.</summary>
-    [UnsupportedOSPlatform("windows")]
     public static Outcome? Of(Column column, Classroom classroom, string phone)
     {
         if (column.State.LastRequest is not { } last

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Columns;
 using Comparison.Serving;
@@ -13,7 +12,6 @@ namespace Comparison.Phones;
 /// The endpoints that phones can reach over the network: their page, the open requests, and voting. The projector's page, its controls and
 /// the clusters stay on loopback.
 /// </summary>
-[UnsupportedOSPlatform("windows")]
 internal static class PhoneServer
 {
     private const int MaxBodyBytes = 1_024;

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Faults;
 using Comparison.Measuring;
@@ -14,7 +13,6 @@ namespace Comparison.Scripting;
 /// Runs scenarios unattended, in sequence, on the same clusters. Each fault is injected into all modes at the same time, and each scenario
 /// starts once all clusters are healthy and stable again.
 /// </summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionMode> modes, int seed, Action<string> report)
     : IAsyncDisposable
 {

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Modes;
 using Comparison.Reporting;
 using Spectre.Console;
@@ -10,7 +9,6 @@ namespace Comparison.Scripting;
 /// <param name="command">The parsed command line.</param>
 /// <param name="console">The console to print to.</param>
 /// <param name="measure">A custom way to measure a scenario, or null to use real clusters.</param>
-[UnsupportedOSPlatform("windows")]
 internal sealed class ScriptedComparison(
     CommandLine command,
     IAnsiConsole console,

@@ -1,11 +1,9 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using TaskDispatch.Records;
 
 namespace Comparison.Scripting;
 
 /// <summary>Approves each of a column's promotion requests after a random delay, if it is still open. Does nothing at night.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class SimulatedOperator(Column column, OperatorSettings settings, bool night, Random random)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Columns;
 using Comparison.Experiments;
@@ -8,7 +7,6 @@ using Comparison.Phones;
 namespace Comparison.Serving;
 
 /// <summary>One cluster, as the page shows it.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed record ColumnSnapshot
 {
     /// <summary>The time span of the live plot.</summary>

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json.Serialization;
 using Comparison.Columns;
 using Comparison.Experiments;
@@ -8,7 +7,6 @@ namespace Comparison.Serving;
 /// <summary>The period that the lanes plot for an experiment. It stops growing when the clusters have recovered.</summary>
 /// <param name="Experiment">The experiment.</param>
 /// <param name="End">The end of the period so far, in nanoseconds.</param>
-[UnsupportedOSPlatform("windows")]
 internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experiment, [property: JsonIgnore] long End)
 {
     private const double SecondsBefore = 4;

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Modes;
 using Comparison.Phones;
@@ -10,7 +9,6 @@ using Spectre.Console;
 namespace Comparison.Serving;
 
 /// <summary>The interactive comparison: runs the clusters and serves the page.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
 {
     private static readonly Workload Workload = new(TasksPerSecond: 20, HashRounds: 2_000);

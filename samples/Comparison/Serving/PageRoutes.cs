@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Faults;
 using Comparison.Phones;
@@ -7,7 +6,6 @@ using TaskDispatch.Records;
 namespace Comparison.Serving;
 
 /// <summary>The endpoints of the projector's page.</summary>
-[UnsupportedOSPlatform("windows")]
 internal static class PageRoutes
 {
     private static readonly TimeSpan Frame = TimeSpan.FromMilliseconds(250);

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text;
 using System.Text.Json;
 using Comparison.Experiments;
@@ -9,7 +8,6 @@ namespace Comparison.Serving;
 /// Serves the report generated on this machine, or else the bundled one. The page adds the class's results from today and plots its
 /// reaction times.
 /// </summary>
-[UnsupportedOSPlatform("windows")]
 internal static class ReportPage
 {
     /// <summary>The report is a single file, so inline style and script are allowed. It cannot load anything else.</summary>

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Experiments;
 
 namespace Comparison.Serving;
@@ -15,7 +14,6 @@ namespace Comparison.Serving;
 /// <param name="Columns">The clusters.</param>
 /// <param name="Results">The results of the experiments.</param>
 /// <param name="Phones">The class with its phones, or null.</param>
-[UnsupportedOSPlatform("windows")]
 internal sealed record Snapshot(
     string? WaitsFor,
     string? Playing,

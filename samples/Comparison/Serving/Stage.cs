@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Faults;
@@ -8,7 +7,6 @@ using TaskDispatch.Records;
 namespace Comparison.Serving;
 
 /// <summary>Holds all columns and applies one fault at a time to them. Thread-safe.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
 {
     private readonly Lock _lock = new();

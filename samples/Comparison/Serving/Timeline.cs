@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Phones;
@@ -11,7 +10,6 @@ namespace Comparison.Serving;
 /// <param name="Vacancies">The start and end of each vacancy.</param>
 /// <param name="Led">The leaderships.</param>
 /// <param name="Votes">The votes from phones.</param>
-[UnsupportedOSPlatform("windows")]
 internal sealed record Timeline(
     IReadOnlyList<double> PerSecond,
     double PerSecondAgo,

@@ -1,12 +1,12 @@
-using System.Runtime.Versioning;
+using System.Net.Http.Json;
 using Failover.Testing;
 using TaskDispatch.Cluster;
+using TaskDispatch.Endpoints;
 using TaskDispatch.Records;
 
 namespace Demo.Faults;
 
 /// <summary>Injects faults into real processes and measures the effect from the members' records.</summary>
-[UnsupportedOSPlatform("windows")]
 internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
 {
     // On a busy machine, just starting a process can take many seconds.
@@ -17,7 +17,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     public async Task<FaultOutcome> KillLeaderAsync()
     {
         var leader = await LeaderAsync();
-        var outcome = await ReplaceAsync("leader killed (SIGKILL)", leader, Signalling(leader, ProcessSignal.Kill), "is killed");
+        var outcome = await ReplaceAsync("leader killed", leader, Signalling(leader, ProcessSignal.Kill), "is killed");
         await RestartAsync(leader.Member);
         return outcome;
     }
@@ -29,7 +29,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         try
         {
             outcome = await ReplaceAsync(
-                "leader hung (SIGSTOP)", leader, () => _freezer.FreezeAsync(leader.Member, CancellationToken.None), "hangs");
+                "leader hung", leader, () => _freezer.FreezeAsync(leader.Member, CancellationToken.None), "hangs");
         }
         finally
         {
@@ -44,16 +44,14 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     {
         var leader = await LeaderAsync();
         var outcome = await ReplaceAsync(
-            "leader stopped gracefully (SIGTERM)",
-            leader,
-            Signalling(leader, ProcessSignal.Terminate),
-            "is stopped and hands over");
+            "leader stopped gracefully", leader, Signalling(leader, ProcessSignal.Terminate), "is stopped and hands over");
         await RestartAsync(leader.Member);
         return outcome;
     }
 
     public async Task<FaultOutcome> KillCoordinatorAsync()
     {
+        const string Fault = "coordinator killed";
         var leader = await LeaderAsync();
         var coordinator = await CoordinatorOtherThanAsync(leader.Member);
         var from = cluster.Records.Lines.Count;
@@ -62,17 +60,20 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         narrator.Begin($"Coordinator {coordinator} is killed while {leader.Member} is the leader (term {leader.Term})");
 
         // Wait longer than a lease, so that a leader that depended on the dead coordinator would have stopped.
-        var changed = await cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan, from, TimeSpan.FromSeconds(3));
-        narrator.Tell(at, cluster.Records.Lines.Skip(from));
-        if (changed is null)
+        await cluster.Records.WaitForAsync(line => Ends(leader, line), from, TimeSpan.FromSeconds(3));
+        var outcome = new FaultOutcome(Fault, leader.Member, leader.Member, leader.Term!.Value, null);
+        if (await StillLeadsAsync(leader, from))
         {
+            narrator.Tell(at, cluster.Records.Lines.Skip(from));
             narrator.Say($"{leader.Member} is still the leader (term {leader.Term}). Raft elected a new coordinator.");
+        }
+        else
+        {
+            outcome = await SuccessorAsync(Fault, leader, from, at);
         }
 
         await RestartAsync(coordinator);
-        return changed is null
-            ? new FaultOutcome("coordinator killed (SIGKILL)", leader.Member, leader.Member, leader.Term!.Value, null)
-            : new FaultOutcome("coordinator killed (SIGKILL)", leader.Member, changed.Member, changed.Term!.Value, Between(at, changed));
+        return outcome;
     }
 
     /// <summary>Restarts a member that has exited and waits until it has joined.</summary>
@@ -123,6 +124,11 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var at = BootClock.NowNanoseconds;
         await inject();
         narrator.Begin($"Leader {leader.Member} (term {leader.Term}) {what}");
+        return await SuccessorAsync(fault, leader, from, at);
+    }
+
+    private async Task<FaultOutcome> SuccessorAsync(string fault, RecordLine leader, int from, long at)
+    {
         var next = await cluster.Records.WaitForAsync(
             line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, WaitTimeout)
             ?? throw new DispatchClusterException(
@@ -135,6 +141,34 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var ended = seen.FirstOrDefault(line => line.Kind == RecordKind.LeadershipEnded && line.Term == leader.Term)?.AtNanoseconds ?? at;
         return new FaultOutcome(fault, leader.Member, next.Member, next.Term!.Value, Between(ended, next));
     }
+
+    /// <summary>Waits until a majority confirms the leadership, which takes a coordinator, or the records show that it has ended.</summary>
+    private async Task<bool> StillLeadsAsync(RecordLine leader, int from)
+    {
+        var began = BootClock.NowNanoseconds;
+        while (await cluster.Records.WaitForAsync(line => Ends(leader, line), from, TimeSpan.FromMilliseconds(100)) is null
+            && BootClock.NowNanoseconds - began < WaitTimeout.TotalNanoseconds)
+        {
+            try
+            {
+                using var response = await cluster.Http(leader.Member).PostAsync(new Uri("leadership/confirm", UriKind.Relative), null);
+                if (response.IsSuccessStatusCode)
+                {
+                    return (await response.Content.ReadFromJsonAsync<LeadershipResponse>())?.Term == leader.Term;
+                }
+            }
+            catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
+            {
+                // The confirmation timed out, so try again.
+            }
+        }
+
+        return false;
+    }
+
+    private static bool Ends(RecordLine leader, RecordLine line) =>
+        (line.Kind == RecordKind.LeadershipEnded && line.Term == leader.Term)
+        || (line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term);
 
     private async Task<string> CoordinatorOtherThanAsync(string leader)
     {

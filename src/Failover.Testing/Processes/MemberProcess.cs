@@ -1,23 +1,24 @@
 using System.Diagnostics;
-using System.Runtime.InteropServices;
-using System.Runtime.Versioning;
 
 namespace Failover.Testing;
 
-/// <summary>Starts, signals and cleans up a real member process. Supported on Linux and macOS. Thread-safe.</summary>
+/// <summary>Starts, signals and cleans up a real member process. Supported on Linux, Windows and macOS. Thread-safe.</summary>
 /// <remarks>
 /// The child's standard input stays open for the lifetime of this process. A member that exits when its input closes is therefore never
 /// orphaned, even if this process is killed.
 /// </remarks>
-public sealed partial class MemberProcess : IAsyncDisposable
+public sealed class MemberProcess : IAsyncDisposable
 {
     private readonly Process _process;
+    private readonly Action<ProcessSignal> _send;
+    private readonly Lock _signalling = new();
     private volatile bool _isDisposed;
 
-    private MemberProcess(string name, Process process)
+    private MemberProcess(string name, Process process, string? stopLine)
     {
         Name = name;
         _process = process;
+        _send = OperatingSystem.IsWindows() ? new WindowsSignals(process, stopLine).Send : new UnixSignals(process.Id).Send;
     }
 
     /// <summary>The member's name.</summary>
@@ -81,6 +82,12 @@ public sealed partial class MemberProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        if (OperatingSystem.IsWindows())
+        {
+            // Ctrl+Break can only be sent to a whole process group.
+            start.CreateNewProcessGroup = surroundings.WindowsStopLine is null;
+        }
+
         foreach (var (variable, value) in surroundings.Environment)
         {
             start.Environment[variable] = value;
@@ -92,17 +99,19 @@ public sealed partial class MemberProcess : IAsyncDisposable
         process.Start();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
-        return new MemberProcess(name, process);
+        return new MemberProcess(name, process, surroundings.WindowsStopLine);
     }
 
-    /// <summary>Sends a signal. Does nothing if the process has exited.</summary>
-    [UnsupportedOSPlatform("windows")]
+    /// <summary>Sends a signal, or its equivalent on Windows. Does nothing if the process has exited.</summary>
+    /// <exception cref="InvalidOperationException">Windows could not suspend, resume or interrupt the process.</exception>
     public void Send(ProcessSignal signal)
     {
-        if (!HasExited)
+        lock (_signalling)
         {
-            // Fails only if the process has just exited, which is harmless.
-            _ = Signal(_process.Id, (int)signal);
+            if (!HasExited)
+            {
+                _send(signal);
+            }
         }
     }
 
@@ -128,8 +137,11 @@ public sealed partial class MemberProcess : IAsyncDisposable
         }
 
         await _process.WaitForExitAsync().ConfigureAwait(false);
-        _isDisposed = true;
-        _process.Dispose();
+        lock (_signalling)
+        {
+            _isDisposed = true;
+            _process.Dispose();
+        }
     }
 
     private static void Forward(Action<string>? line, string? text)
@@ -139,7 +151,4 @@ public sealed partial class MemberProcess : IAsyncDisposable
             line?.Invoke(text);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
-    private static partial int Signal(int process, int signal);
 }

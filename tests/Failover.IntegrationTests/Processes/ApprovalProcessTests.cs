@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Failover.Serialization;
 using Failover.Testing;
@@ -11,7 +10,6 @@ using TaskDispatch.Records;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>The invariant <em>approval</em> on real processes: there is no promotion without an approval, whichever process dies.</summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class ApprovalProcessTests : IAsyncLifetime
 {

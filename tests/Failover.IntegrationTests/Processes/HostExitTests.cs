@@ -1,12 +1,10 @@
 using System.Diagnostics;
-using System.Runtime.Versioning;
 using System.Threading.Channels;
 using Failover.Testing;
 
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>How the process of a host exits, whatever it is doing.</summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class HostExitTests : IDisposable
 {

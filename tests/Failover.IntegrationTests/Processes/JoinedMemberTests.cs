@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Failover.Testing;
 using TaskDispatch;
 using TaskDispatch.Cluster;
@@ -7,7 +6,6 @@ using TaskDispatch.Records;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>Three standalone voters, and non-voting members that join them and lead after an operator's approval.</summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class JoinedMemberTests : IAsyncDisposable
 {

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Failover.Testing;
 using TaskDispatch;
@@ -10,7 +9,6 @@ using TaskDispatch.Records;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>A cluster grows from one process to three and five, and shrinks to three, while the application works.</summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class MembershipChangeTests : IAsyncDisposable
 {

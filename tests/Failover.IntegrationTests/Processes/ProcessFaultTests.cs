@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Demo.Faults;
 using TaskDispatch.Cluster;
 using TaskDispatch.Records;
@@ -9,7 +8,6 @@ namespace Failover.IntegrationTests.Processes;
 /// Real member processes under signals. Whatever the fault, the members' own records, stamped with one monotonic clock, must show one
 /// leader at a time and rising terms, and no acknowledged task may be lost or recorded twice.
 /// </summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<WorkingCluster>, IAsyncLifetime
 {

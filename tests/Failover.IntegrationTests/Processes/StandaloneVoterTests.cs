@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Failover.Testing;
 using TaskDispatch;
 using TaskDispatch.Cluster;
@@ -7,7 +6,6 @@ using TaskDispatch.Records;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>Two machines with the application, and a standalone voter.</summary>
-[UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class StandaloneVoterTests : IAsyncDisposable
 {

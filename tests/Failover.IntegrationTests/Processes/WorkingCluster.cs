@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Demo;
 using Demo.Faults;
@@ -11,7 +10,6 @@ using TaskDispatch.Records;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>Three members under client load. The tests of a class inject faults one after another, and share one history.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class WorkingCluster : IAsyncDisposable
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);

@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using Failover.Administration;
 using Failover.Diagnostics;
+using Failover.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Administration;
@@ -72,10 +73,8 @@ public sealed class WebhookReceiverTests
         using var webhook = new WebhookReceiver(new Uri($"https://{server.Authority}/hook"));
         Assert.Contains("its certificate was rejected", (await webhook.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
 
-        // A bound port without a listener.
-        using var silent = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        silent.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        using var nobody = new WebhookReceiver(new Uri($"http://{silent.LocalEndPoint}/hook"));
+        using var closed = new ReservedPort();
+        using var nobody = new WebhookReceiver(new Uri($"http://127.0.0.1:{closed.Number}/hook"));
         Assert.Contains("refused", (await nobody.CheckAsync(Cancelled))!.Text, StringComparison.OrdinalIgnoreCase);
     }
 

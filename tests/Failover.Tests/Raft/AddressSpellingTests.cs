@@ -2,6 +2,7 @@ using System.Net;
 using Failover.Configuration;
 using Failover.Raft;
 using Failover.Sessions;
+using Failover.Testing;
 using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -17,7 +18,9 @@ public sealed class AddressSpellingTests
     {
         var token = TestContext.Current.CancellationToken;
         var root = Directory.CreateTempSubdirectory("failover-spelling-").FullName;
-        var addresses = Names.ToDictionary(name => name, _ => new IPEndPoint(IPAddress.Loopback, LoopbackPorts.Reserve().Port));
+        using ReservedPort first = new(), second = new(), third = new();
+        var addresses = Names.Zip([first, second, third])
+            .ToDictionary(member => member.First, member => new IPEndPoint(IPAddress.Loopback, member.Second.Number));
         Dictionary<string, EndPoint>[] lists =
         [
             Names.ToDictionary(name => name, name => (EndPoint)addresses[name]),

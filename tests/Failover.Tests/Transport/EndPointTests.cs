@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Testing;
 using Failover.Transport;
 
 namespace Failover.Tests.Transport;
@@ -30,7 +31,8 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         var endPoint = (await a.ProbeAsync("b", Cancellation)).EndPoint;
 
-        cluster.Move("b", new IPEndPoint(IPAddress.Loopback, FindFreePort()));
+        using var closed = new ReservedPort();
+        cluster.Move("b", new IPEndPoint(IPAddress.Loopback, closed.Number));
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", endPoint, Cancellation)).Outcome);
     }
 
@@ -89,14 +91,6 @@ public sealed class EndPointTests
 
         var withRoute = response with { Route = "10.0.0.1:40001 10.0.0.2:7400" };
         Assert.Equal(withRoute, HandshakeResponse.Decode(withRoute.Versions, withRoute.Encode().AsSpan(WireHeader.Size)));
-    }
-
-    /// <summary>A port without a listener that the system does not reassign during a test.</summary>
-    private static int FindFreePort()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
     }
 
     private static async Task ForwardAsync(TcpListener proxy, IPEndPoint target)

@@ -3,6 +3,12 @@ using Failover.HostChild;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
+if (args is ["echo"])
+{
+    await EchoHost.RunAsync();
+    return;
+}
+
 // A small application for the tests to signal and to starve. Its arguments are settings, such as --Failover:DataDirectory=PATH.
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddFailover(builder.Configuration)

@@ -1,17 +1,14 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Modes;
 using TaskDispatch.Cluster;
 
 namespace Samples.Tests.Comparison;
 
-[UnsupportedOSPlatform("windows")]
 public sealed class ColumnTests
 {
     [Fact]
     public async Task A_member_that_fails_to_start_ends_the_wait_with_its_error()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The columns are made of processes that get POSIX signals.");
         await using var column = new Column(
             new PromotionMode("broken", "Broken", "Its members refuse to start.", "--Failover:LeaseDuration=00:00:00.001"),
             new Workload(TasksPerSecond: 1, HashRounds: 1));

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Columns;
 using Comparison.Experiments;
@@ -11,7 +10,6 @@ using TaskDispatch.Records;
 namespace Samples.Tests.Comparison;
 
 /// <summary>What the page and the report show of an experiment. The clusters are not started; the tests supply their records.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class ExperimentTests : IAsyncDisposable
 {
     private readonly Column _automatic = new(PromotionMode.Automatic, new Workload(1, 1));

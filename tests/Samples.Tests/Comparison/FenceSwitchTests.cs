@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Faults;
 using Comparison.Modes;
@@ -6,7 +5,6 @@ using Comparison.Modes;
 namespace Samples.Tests.Comparison;
 
 /// <summary>The same freeze with and without the fence. The frozen leader still has a result to write when it resumes.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class FenceSwitchTests
 {
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
@@ -16,7 +14,6 @@ public sealed class FenceSwitchTests
     [MoreFact]
     public async Task A_replaced_leader_is_rejected_with_the_fence_and_writes_without_it()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
         await column.StartAsync(HangTimeout, _cancellation);
         column.StartWork();

@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using Failover.Testing;
 using TaskDispatch.Cluster;
 using TaskDispatch.Store;
@@ -6,7 +5,6 @@ using TaskDispatch.Store;
 namespace Samples.Tests.Comparison;
 
 /// <summary>The freezer controls whether a frozen leader blocks the other writers of its database.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class MemberFreezerTests : IAsyncLifetime
 {
     private const int Freezes = 15;
@@ -16,7 +14,6 @@ public sealed class MemberFreezerTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
         await _cluster.Store.InitializeAsync(_cancellation);
         _cluster.StartAll();
         Assert.NotNull(await _cluster.Records.WaitForAsync(line => line.Kind == global::TaskDispatch.Records.RecordKind.Act, 0, TimeSpan.FromMinutes(2)));

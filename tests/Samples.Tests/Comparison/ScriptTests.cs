@@ -1,4 +1,3 @@
-using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison;
 using Comparison.Reporting;
@@ -9,7 +8,6 @@ using TaskDispatch.Cluster;
 namespace Samples.Tests.Comparison;
 
 /// <summary>A short script on real processes produces a consistent report.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class ScriptTests : IDisposable
 {
     private const double ReactionSeconds = 3;
@@ -19,7 +17,6 @@ public sealed class ScriptTests : IDisposable
     [MoreFact]
     public async Task A_script_of_two_scenarios()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The faults are POSIX signals.");
         var script = _directory.PathOf("short.json");
         await File.WriteAllTextAsync(script, """
             {
