@@ -7,8 +7,8 @@ internal static partial class TimingLog
 {
     [LoggerMessage(2510, LogLevel.Warning,
         "The lease expired during thread pool starvation: a work item waited {Milliseconds:0} ms for the thread pool, and {Pending} are " +
-        "queued. Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads or Failover:LeaseDuration.")]
-    public static partial void LeaseLostToThreadPool(this ILogger logger, double milliseconds, long pending);
+        "queued. {Advice}")]
+    public static partial void LeaseLostToThreadPool(this ILogger logger, double milliseconds, long pending, string advice);
 
     [LoggerMessage(2511, LogLevel.Warning,
         "The lease expired because GC pauses suspended this process for {Milliseconds:0} ms. Reduce allocations or the size of the heap, " +

@@ -64,6 +64,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _reporter = new ClusterEventReporter(member, context.Settings.Coordinator.Members, metrics, logger);
         _link = new CoordinatorLink(context, port, logger);
         var keeper = new SessionLeaseKeeper(member.Timing, context.TimeProvider, watchdog, lease, metrics, logger, OnLeaseExpired);
+        LeaseDiagnosis = keeper.Diagnosis;
         _sessionRole = new SessionRole(context, _link, keeper, _notifier, policies, logger);
         machine.Applied += OnApplied;
         machine.SnapshotTaken += bytes => context.Inbox.Post(_ => metrics.SnapshotSized(bytes));
@@ -80,6 +81,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         && _lastCoordinator is var coordinator && coordinator != _context.Self
         && !(coordinator is not null
             && _context.Feed.State.SessionOf(coordinator)?.Lease?.LeaseMs <= _context.Settings.Session.LeaseRules.LeaseMs);
+
+    public LeaseDiagnosis LeaseDiagnosis { get; }
 
     /// <summary>Adds an application's observer of an election. Call before <see cref="Start"/>.</summary>
     public void Observe(string election, IElectionObserver observer) => _notifier.Add(election, observer);

@@ -18,10 +18,11 @@ internal sealed class SessionLeaseKeeper(
     ILogger logger,
     Action<SessionId> onExpired)
 {
-    private readonly LeaseDiagnosis _diagnosis = new(timing, timeProvider, watchdog, logger);
     private SessionId _session;
     private DateTimeOffset _since;
     private DateTimeOffset? _renewalSentAt;
+
+    public LeaseDiagnosis Diagnosis { get; } = new(timing, timeProvider, watchdog, logger);
 
     /// <summary>The lease of the current session, or null.</summary>
     public SessionLease? Current => current.Value;
@@ -30,7 +31,7 @@ internal sealed class SessionLeaseKeeper(
     public void OnRenewalSent()
     {
         _renewalSentAt = FailoverActivity.HasListeners ? timeProvider.GetUtcNow() : null;
-        _diagnosis.OnRenewalSent();
+        Diagnosis.OnRenewalSent();
     }
 
     /// <summary>Extends the session's lease to the coordinator's deadline, on the driver's clock. A new session gets a new lease.</summary>
@@ -47,7 +48,7 @@ internal sealed class SessionLeaseKeeper(
         if (current.Value is { } lease && _session == session)
         {
             metrics.Renewed(confirmed: lease.TryExtend(timestamp));
-            _diagnosis.OnConfirmed(lease);
+            Diagnosis.OnConfirmed(lease);
             return false;
         }
 
@@ -57,7 +58,7 @@ internal sealed class SessionLeaseKeeper(
         metrics.Renewed(confirmed: lease.IsValid);
         current.Value = lease;
         watchdog.Watch(lease, () => onExpired(session));
-        _diagnosis.OnConfirmed(lease);
+        Diagnosis.OnConfirmed(lease);
         return true;
     }
 
@@ -74,7 +75,7 @@ internal sealed class SessionLeaseKeeper(
         FailoverActivity.Record(
             "session", _since, timeProvider.GetUtcNow(), ("failover.session", session.ToString()), ("failover.reason", reason));
         current.Value = null;
-        _diagnosis.OnEnded();
+        Diagnosis.OnEnded();
         return true;
     }
 }

@@ -19,6 +19,9 @@ public static class FileFence
     private const string Format = "D19";
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(20);
 
+    /// <summary>Limits the threads that flush when many partitions begin their terms at once.</summary>
+    private static readonly SemaphoreSlim Flushes = new(16);
+
     /// <summary>Acquires the fence's lock and admits the writer, unless the fence has seen a higher term.</summary>
     /// <param name="path">
     /// The file that stores the term; use one per election. The file is created if necessary, but its directory must exist.
@@ -94,7 +97,7 @@ public static class FileFence
 
             if (highest < term)
             {
-                Raise(file, highest, term, DiskFlush.File);
+                await RaiseAsync(file, highest, term, cancellationToken).ConfigureAwait(false);
             }
 
             return file;
@@ -103,6 +106,19 @@ public static class FileFence
         {
             await file.DisposeAsync().ConfigureAwait(false);
             throw;
+        }
+    }
+
+    private static async Task RaiseAsync(FileStream file, long highest, long term, CancellationToken cancellationToken)
+    {
+        await Flushes.WaitAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            await DiskThreads.RunAsync(() => Raise(file, highest, term, DiskFlush.File)).ConfigureAwait(false);
+        }
+        finally
+        {
+            Flushes.Release();
         }
     }
 

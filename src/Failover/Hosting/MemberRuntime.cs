@@ -113,7 +113,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
                 await PreviousProcess.WaitForDirectoryAsync(
                     _settings, _timeProvider, Logger(LogCategories.MemberRuntime), cancellationToken).ConfigureAwait(false);
                 _voter.FormerHosts?.Load();
-                _voter.Log.Open();
+                await DiskThreads.RunAsync(_voter.Log.Open).ConfigureAwait(false);
             }
 
             await _port.StartAsync(cancellationToken).ConfigureAwait(false);
@@ -176,6 +176,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         var (options, history) = (_port.Options, _port.Options.History);
         var recoveries = new RecoveryStore(_settings.DataDirectory);
         var disk = new DiskWatch(_settings.DataDirectory, _timeProvider, Logger(LogCategories.DiskWatch));
+        Driver.LeaseDiagnosis.Disk = disk;
         var log = new ReconfigurableLog(
             _settings, _voters, machine, history, Driver, _timeProvider, Logger(LogCategories.ReconfigurableLog))
         {
@@ -225,7 +226,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
 
         if (_voter is not null && _voters.Value.HasVote)
         {
-            _voter.FormerHosts?.Save();
+            await (_voter.FormerHosts?.SaveAsync() ?? Task.CompletedTask).ConfigureAwait(false);
             if (_feed.Abandonment is null)
             {
                 await _voter.Locator.CheckAsync(cancellationToken).ConfigureAwait(false);

@@ -3,6 +3,7 @@ using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Leases;
 using Failover.Membership;
+using Failover.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -1,4 +1,5 @@
 using Failover.Sessions;
+using Failover.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Leases;
@@ -12,6 +13,9 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
     private readonly Queue<(long At, LocalDelays Delays)> _samples = [];
     private SessionLease? _lease;
     private volatile ThreadPoolProbe? _probe;
+
+    /// <summary>The disk of this member's log, or null if it has none.</summary>
+    public DiskWatch? Disk { get; set; }
 
     /// <summary>Call for each renewal that is sent.</summary>
     public void OnRenewalSent()
@@ -50,7 +54,9 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
         if (_lease is { } lease && time.GetTimestamp() >= lease.ExpiresAt)
         {
             var delays = Measure().Since(_samples.Peek().Delays) with { ThreadPool = _probe?.Delay ?? TimeSpan.Zero };
-            delays.Report(logger, threshold: timing.Lease / 4);
+
+            // DotNext flushes once more after each commit, unobserved, so the period before the lease counts as well.
+            delays.Report(logger, threshold: timing.Lease / 4, wasLogWritten: Disk?.WasBusyWithin(2 * timing.Lease) == true);
         }
 
         _lease = null;

@@ -10,11 +10,18 @@ namespace Failover.Leases;
 /// <param name="ThreadPool">A work item waited for the thread pool, for any reason.</param>
 internal readonly record struct LocalDelays(TimeSpan Gc, TimeSpan Throttled, TimeSpan Paused, TimeSpan ThreadPool)
 {
+    private const string BlockingAdvice =
+        "Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads or Failover:LeaseDuration.";
+
+    private const string DiskAdvice =
+        "The data directory was being written, and the Raft library blocks up to two pool threads while it flushes. If that disk is " +
+        "slow, use a faster one or raise ThreadPool.SetMinThreads. Only if it is fast, look for blocking calls in the application.";
+
     public LocalDelays Since(LocalDelays previous) =>
         new(Gc - previous.Gc, Throttled - previous.Throttled, Paused - previous.Paused, ThreadPool - previous.ThreadPool);
 
     /// <summary>Logs the cause of the longest delay, unless that is shorter than the threshold.</summary>
-    public void Report(ILogger logger, TimeSpan threshold)
+    public void Report(ILogger logger, TimeSpan threshold, bool wasLogWritten = false)
     {
         // Whatever stops all threads also delays the dedicated thread and the thread pool, so only the excess counts for those.
         var explained = Max(Gc, Throttled);
@@ -38,7 +45,8 @@ internal readonly record struct LocalDelays(TimeSpan Gc, TimeSpan Throttled, Tim
         }
         else
         {
-            logger.LeaseLostToThreadPool(ThreadPool.TotalMilliseconds, System.Threading.ThreadPool.PendingWorkItemCount);
+            var advice = wasLogWritten ? DiskAdvice : BlockingAdvice;
+            logger.LeaseLostToThreadPool(ThreadPool.TotalMilliseconds, System.Threading.ThreadPool.PendingWorkItemCount, advice);
         }
     }
 

@@ -28,14 +28,15 @@ internal sealed class FormerHostFile(string directory, CurrentVoters voters)
     /// <summary>
     /// Writes the file if the former voters have changed. Call it only while this member is a voter and owns the directory.
     /// </summary>
-    public void Save()
+    public async Task SaveAsync()
     {
         var former = voters.Value.FormerHosts.ToDictionary();
         try
         {
             if (former.Except(_saved).Any())
             {
-                CheckedFile.Write(_path, former, ConsensusJson.Default.DictionaryStringString);
+                await DiskThreads.RunAsync(() => CheckedFile.Write(_path, former, ConsensusJson.Default.DictionaryStringString))
+                    .ConfigureAwait(false);
                 _saved = former;
             }
         }

@@ -24,6 +24,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     private int _finishedAtLastCheck;
     private int _idleChecks;
     private long? _pendingSince;
+    private long _logFlushedAt;
     private volatile Hang? _hang;
 
     /// <summary>The disk's problem as a sentence fragment, or null while it is healthy. Safe to read from any thread.</summary>
@@ -38,6 +39,14 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         Interlocked.Increment(ref _pending);
         return new WatchedWrite(this);
     }
+
+    /// <summary>Records that DotNext has flushed the log, which it does on the thread pool.</summary>
+    public void OnLogFlushed() => Volatile.Write(ref _logFlushedAt, timeProvider.GetTimestamp());
+
+    /// <summary>Whether a write is pending, or the log was flushed within the period. Thread-safe.</summary>
+    public bool WasBusyWithin(TimeSpan period) =>
+        Volatile.Read(ref _pending) > 0
+        || (Volatile.Read(ref _logFlushedAt) is not 0 and var at && timeProvider.GetElapsedTime(at) < period);
 
     /// <summary>
     /// Logs a warning if no pending write has completed since the last check. Call this every second, never concurrently.
@@ -72,7 +81,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         }
         else if (++_idleChecks >= (isAlone ? 1 : IdleChecks) && _probing.IsCompleted)
         {
-            _probing = Task.Run(RunProbe);
+            _probing = DiskThreads.RunAsync(RunProbe);
         }
     }
 

@@ -34,9 +34,9 @@ internal sealed class HardStateFile(string path) : IDisposable
     }
 
     /// <summary>Writes the record through to the disk.</summary>
-    public async ValueTask WriteAsync(HardState hardState)
+    public void Write(HardState hardState)
     {
-        await RandomAccess.WriteAsync(_handle, Encode(hardState), 0).ConfigureAwait(false);
+        RandomAccess.Write(_handle, Encode(hardState), 0);
         DiskFlush.DriveCache(_handle, path);
     }
 

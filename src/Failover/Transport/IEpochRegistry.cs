@@ -16,4 +16,7 @@ internal interface IEpochRegistry
 
     /// <summary>Records the epochs that a member sent, and returns whether Raft and session streams with it are allowed.</summary>
     EpochVerdict Receive(string member, EpochExchange epochs);
+
+    /// <summary>Calls <see cref="Receive"/>, on a dedicated thread if that has to flush.</summary>
+    ValueTask<EpochVerdict> ReceiveAsync(string member, EpochExchange epochs) => new(Receive(member, epochs));
 }

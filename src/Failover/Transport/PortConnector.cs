@@ -164,7 +164,9 @@ internal sealed class PortConnector(
         // apply to this member's current data directory.
         var voters = options.Voters.Value;
         var received = response.Generation == voters.Generation ? HistoryRules.Filter(response.Epochs, history) : default;
-        var verdict = voters.Members.ContainsKey(target) ? epochs.Receive(target, received) : EpochVerdict.Accepted;
+        var verdict = voters.Members.ContainsKey(target)
+            ? await epochs.ReceiveAsync(target, received).ConfigureAwait(false)
+            : EpochVerdict.Accepted;
         return verdict == EpochVerdict.Accepted || (isProbe && verdict == EpochVerdict.Undecided)
             ? response
             : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);

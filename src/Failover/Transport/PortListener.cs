@@ -212,7 +212,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             if (sender == SenderCheckResult.Verified
-                && _epochs.Receive(request.Sender.Member, HistoryRules.Filter(request.Epochs, history))
+                && await _epochs.ReceiveAsync(request.Sender.Member, HistoryRules.Filter(request.Epochs, history)).ConfigureAwait(false)
                     is not EpochVerdict.Accepted and var verdict
                 && request.Kind != StreamKind.Probe)
             {

@@ -24,6 +24,18 @@ public sealed class LeaseDiagnosisTests
     }
 
     [Theory]
+    [InlineData(true, "If that disk is slow")]
+    [InlineData(false, "Remove blocking calls")]
+    public void Starvation_is_blamed_on_the_application_only_if_the_log_was_not_being_flushed(bool wasLogWritten, string advice)
+    {
+        using var log = new LogRecorder();
+
+        new LocalDelays { ThreadPool = TimeSpan.FromSeconds(1) }.Report(log, threshold: TimeSpan.FromSeconds(0.5), wasLogWritten);
+
+        Assert.Contains(advice, Assert.Single(log.Of(2510)), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_pause_is_reported_only_if_the_lease_expired(bool expires)

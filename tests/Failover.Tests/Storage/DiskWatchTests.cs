@@ -36,6 +36,24 @@ public sealed class DiskWatchTests : IDisposable
     }
 
     [Fact]
+    public async Task The_disk_counts_as_busy_during_a_write_and_after_a_flush_of_the_log()
+    {
+        await using var watch = Create(_ => { });
+        var period = TimeSpan.FromSeconds(4);
+        Assert.False(watch.WasBusyWithin(period));
+
+        using (watch.Begin())
+        {
+            Assert.True(watch.WasBusyWithin(period));
+            watch.OnLogFlushed();
+        }
+
+        Assert.True(watch.WasBusyWithin(period));
+        _clock.Advance(period);
+        Assert.False(watch.WasBusyWithin(period));
+    }
+
+    [Fact]
     public async Task Consecutive_writes_are_not_a_hang()
     {
         await using var watch = Create(_ => { });

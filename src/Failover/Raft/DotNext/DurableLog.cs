@@ -353,7 +353,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         {
             await _flusher.WriteAsync(async () =>
             {
-                _flusher.Withdraw(index);
+                await _flusher.WithdrawAsync(index).ConfigureAwait(false);
                 await AppendAsync(own, index, CancellationToken.None).ConfigureAwait(false);
             }).ConfigureAwait(false);
             _lastTerm = own.Term;
@@ -394,7 +394,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             await _flusher.WriteAsync(async () =>
             {
                 _flusher.PrepareAppend(fresh.Sum(entry => (long)entry.Content.Length));
-                _flusher.Withdraw(startIndex);
+                await _flusher.WithdrawAsync(startIndex).ConfigureAwait(false);
                 await AppendAsync(new LogEntryProducer<BinaryLogEntry>(fresh), startIndex, skipCommitted: true, CancellationToken.None)
                     .ConfigureAwait(false);
                 Failpoints.Reach(Failpoint.EntriesAppended);

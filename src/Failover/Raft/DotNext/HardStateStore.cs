@@ -102,7 +102,7 @@ internal sealed class HardStateStore : IAsyncDisposable
             _persisted = state;
             if (_copying.IsCompleted)
             {
-                _copying = Task.Run(CopyAsync, CancellationToken.None);
+                _copying = DiskThreads.RunAsync(Copy);
             }
         }
         catch (Exception error) when (error is not OperationCanceledException)
@@ -119,10 +119,11 @@ internal sealed class HardStateStore : IAsyncDisposable
     private async ValueTask WriteAsync(State state)
     {
         using var watched = _directory.Disk.Begin();
-        await Clock.MeasureAsync(() => _file.WriteAsync(state.ToHardState())).ConfigureAwait(false);
+        await Clock.MeasureAsync(() => new ValueTask(DiskThreads.RunAsync(() => _file.Write(state.ToHardState()))))
+            .ConfigureAwait(false);
     }
 
-    private async Task CopyAsync()
+    private void Copy()
     {
         try
         {
@@ -132,7 +133,6 @@ internal sealed class HardStateStore : IAsyncDisposable
                 var (raftTerm, vote) = copied.ToHardState();
                 _directory.UpdateRecord(record => record with { RaftTerm = raftTerm, Vote = vote });
                 _directory.CopyHardState(copied.ToHardState());
-                await Task.Yield();
             }
         }
         catch (Exception error)

@@ -56,19 +56,19 @@ internal sealed class LogFlusher(
             await FlushAsync().ConfigureAwait(false);
             await persisting.ConfigureAwait(false);
             Failpoints.Reach(Failpoint.EntriesFlushed);
-            Record(lastIndex);
+            await RecordAsync(lastIndex).ConfigureAwait(false);
             Failpoints.Reach(Failpoint.ProgressWritten);
         }).ConfigureAwait(false);
     }
 
     /// <summary>Rolls the progress record back to before an entry that is about to be replaced. Requires the flush lock.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The entry is committed.</exception>
-    public void Withdraw(long index)
+    public async ValueTask WithdrawAsync(long index)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(index, log.LastCommittedEntryIndex);
         if (DurableIndex >= index)
         {
-            Record(index - 1);
+            await RecordAsync(index - 1).ConfigureAwait(false);
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class LogFlusher(
     public ValueTask InstallAsync(long snapshotIndex) => WriteAsync(async () =>
     {
         await FlushAsync().ConfigureAwait(false);
-        Record(Math.Max(DurableIndex, snapshotIndex), installed: snapshotIndex);
+        await RecordAsync(Math.Max(DurableIndex, snapshotIndex), installed: snapshotIndex).ConfigureAwait(false);
     });
 
     /// <summary>Checks that an append of that many bytes can be flushed. Must not run concurrently with another append.</summary>
@@ -123,16 +123,20 @@ internal sealed class LogFlusher(
     {
         using var watched = directory.Disk.Begin();
         await log.FlushAsync(CancellationToken.None).ConfigureAwait(false);
+        directory.Disk.OnLogFlushed();
         var pages = RaftPageFiles.Newest(directory.RaftPath);
         if (pages != _durablePages)
         {
-            RaftPageFiles.FlushNames(directory.RaftPath);
+            await DiskThreads.RunAsync(() => RaftPageFiles.FlushNames(directory.RaftPath)).ConfigureAwait(false);
             _durablePages = pages;
         }
     }
 
-    private void Record(long lastIndex, long? installed = null) => directory.Progress.Write(new LogProgress(
-        lastIndex,
-        Math.Min(log.LastCommittedEntryIndex, lastIndex),
-        installed ?? directory.Progress.Current.InstalledSnapshot));
+    private async ValueTask RecordAsync(long lastIndex, long? installed = null)
+    {
+        using var watched = directory.Disk.Begin();
+        var progress = new LogProgress(
+            lastIndex, Math.Min(log.LastCommittedEntryIndex, lastIndex), installed ?? directory.Progress.Current.InstalledSnapshot);
+        await DiskThreads.RunAsync(() => directory.Progress.Write(progress)).ConfigureAwait(false);
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class OpenLog : IAsyncDisposable
         CancellationToken token,
         DiskWatch? disk = null)
     {
-        var directory = DataDirectory.Open(settings, disk);
+        var directory = await DiskThreads.RunAsync(() => DataDirectory.Open(settings, disk)).ConfigureAwait(false);
         DurableLog? storage = null;
         try
         {
@@ -42,9 +42,9 @@ internal sealed class OpenLog : IAsyncDisposable
             var adapter = new StateMachineAdapter(
                 machine, directory.Snapshots, Failpoints.EntriesPerSnapshot ?? settings.EntriesPerSnapshot, fail);
             RestoreNewest(directory, adapter);
-            storage = new DurableLog(directory, adapter, freeSpace, fail);
+            storage = await DiskThreads.RunAsync(() => new DurableLog(directory, adapter, freeSpace, fail)).ConfigureAwait(false);
             await InitializeAsync(directory, storage, token).ConfigureAwait(false);
-            epochs.Open(directory, fail);
+            await DiskThreads.RunAsync(() => epochs.Open(directory, fail)).ConfigureAwait(false);
             return new OpenLog(directory, epochs, adapter, storage);
         }
         catch (Exception error)
@@ -85,16 +85,16 @@ internal sealed class OpenLog : IAsyncDisposable
         }
         finally
         {
-            ReleaseDirectory();
+            await ReleaseDirectoryAsync().ConfigureAwait(false);
         }
     }
 
     /// <summary>Unlocks the data directory. Also called on its own when disposal cannot complete.</summary>
-    public void ReleaseDirectory()
+    public Task ReleaseDirectoryAsync() => DiskThreads.RunAsync(() =>
     {
         _epochs.Close();
         _directory.Dispose();
-    }
+    });
 
     private static void RestoreNewest(DataDirectory directory, StateMachineAdapter adapter)
     {

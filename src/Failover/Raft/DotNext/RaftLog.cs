@@ -303,7 +303,7 @@ internal sealed class RaftLog : IReplicatedLog
         }
         finally
         {
-            log.ReleaseDirectory();
+            await log.ReleaseDirectoryAsync().ConfigureAwait(false);
         }
     }
 

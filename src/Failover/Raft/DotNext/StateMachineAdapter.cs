@@ -138,7 +138,7 @@ internal sealed class StateMachineAdapter(
         {
             var (position, state) = (_applied, machine.CreateSnapshot());
             _snapshotRequestedAt = position.Index;
-            _saving = Task.Run(() => Save(position, state));
+            _saving = DiskThreads.RunAsync(() => Save(position, state));
         }
     }
 
@@ -177,7 +177,7 @@ internal sealed class StateMachineAdapter(
         try
         {
             Failpoints.Reach(Failpoint.SnapshotReceived);
-            var saved = store.Save(position, content);
+            var saved = await DiskThreads.RunAsync(() => store.Save(position, content)).ConfigureAwait(false);
             Failpoints.Reach(Failpoint.SnapshotStored);
             Restore(saved, state);
         }

@@ -115,6 +115,25 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
     }
 
+    /// <inheritdoc />
+    public ValueTask<EpochVerdict> ReceiveAsync(string member, EpochExchange epochs)
+    {
+        lock (_lock)
+        {
+            var directory = _directory;
+            var mayWrite = directory is not null
+                && (directory.IsRejoining
+                    || !directory.Record.HasHad(epochs.Receiver)
+                    || (directory.Record.History is null && epochs.Bootstrap.State == BootstrapState.InProgress));
+            return !mayWrite ? new(Receive(member, epochs)) : new(DiskThreads.RunAsync(() =>
+            {
+                // After a membership change, the epochs would refer to the previous directory.
+                using var scope = _lock.EnterScope();
+                return _directory == directory ? Receive(member, epochs) : EpochVerdict.Undecided;
+            }));
+        }
+    }
+
     /// <summary>Returns the peers that are not known to have recorded this member's newest storage epoch.</summary>
     public IReadOnlyList<string> FindUnacknowledged(IEnumerable<string> members)
     {
@@ -187,7 +206,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
 
         _recorded[member] = epochs.Sender;
-        _save ??= time.CreateTimer(_ => SaveWhenDue(), null, SaveDelay, Timeout.InfiniteTimeSpan);
+        _save ??= time.CreateTimer(_ => DiskThreads.RunAsync(SaveWhenDue), null, SaveDelay, Timeout.InfiniteTimeSpan);
     }
 
     private bool Accepts(DataDirectory directory, string member, BootstrapReport bootstrap)

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 
-namespace Failover.Leases;
+namespace Failover.Storage;
 
 /// <summary>
-/// Runs application code that may block outside the thread pool, which lease renewals need. One thread serves all work that returns
+/// Runs code that may block outside the thread pool, which lease renewals need. One thread serves all work that returns
 /// promptly. Work that blocks keeps its thread, and delays other work by only a few milliseconds. Thread-safe.
 /// </summary>
 /// <remarks>Awaiting an instance moves the rest of the method to one of its threads, up to the next incomplete await.</remarks>
@@ -24,6 +24,9 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
     private long _taken;
     private bool _isMonitored;
 
+    /// <summary>Whether work never waits for other work. The callers must then limit their concurrency.</summary>
+    public bool IsEager { get; init; }
+
     public bool IsCompleted => false;
 
     /// <summary>Queues work, which must not throw, and returns immediately.</summary>
@@ -33,7 +36,7 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
         {
             _queue.Enqueue(work);
             Monitor.Pulse(_gate);
-            if (_workers == 0)
+            if (_workers == 0 || (IsEager && _queue.Count > _idle))
             {
                 AddWorker();
             }

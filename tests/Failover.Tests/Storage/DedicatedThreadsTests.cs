@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Failover.Leases;
+using Failover.Storage;
 
-namespace Failover.Tests.Leases;
+namespace Failover.Tests.Storage;
 
 public sealed class DedicatedThreadsTests
 {
