@@ -12,15 +12,22 @@ internal sealed class EntrySizer(TimeSpan lease)
     /// <summary>A renewal waits for up to four entries, two on each side, and must complete well within half a lease.</summary>
     private readonly TimeSpan _target = lease / 32;
 
-    /// <summary>The current limit. It starts low, because the speed of the machine is unknown, and at most doubles per entry.</summary>
-    public int Limit { get; private set; } = 2 * MinCommands;
+    private int _limit;
+    private TimeSpan? _measuredAt;
+
+    /// <summary>The age at which a measurement no longer counts, because the machine's load has changed since.</summary>
+    public static TimeSpan MaxAge { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>The limit. It starts low while the speed of the machine is unknown, and at most doubles per entry.</summary>
+    public int LimitAt(TimeSpan now) => now - _measuredAt < MaxAge ? _limit : 2 * MinCommands;
 
     /// <summary>Records how long an entry with that many promotions took to apply.</summary>
-    public void Applied(int promotions, TimeSpan duration)
+    public void Applied(int promotions, TimeSpan duration, TimeSpan now)
     {
         if (promotions >= MinCommands / 2)
         {
-            Limit = (int)Math.Clamp(promotions * (_target / duration), MinCommands, Math.Min(2 * Limit, EntryPlan.MaxCommands));
+            _limit = (int)Math.Clamp(promotions * (_target / duration), MinCommands, Math.Min(2 * LimitAt(now), EntryPlan.MaxCommands));
+            _measuredAt = now;
         }
     }
 }

@@ -1,9 +1,11 @@
+using Failover.Coordination;
 using Failover.Serialization;
 
 namespace Failover.Driver;
 
 /// <summary>The driver's thread. It passes inputs and the time to the core, and the core's outputs to the two roles.</summary>
-internal sealed class DriverLoop(DriverContext context, ElectionNotifier notifier, SessionRole sessionRole, CoordinatorRole coordinatorRole)
+internal sealed class DriverLoop(
+    DriverContext context, ElectionNotifier notifier, SessionRole sessionRole, CoordinatorRole coordinatorRole, EntrySizer entrySizer)
 {
     private long _busySince;
 
@@ -20,6 +22,7 @@ internal sealed class DriverLoop(DriverContext context, ElectionNotifier notifie
         {
             // Set once for the whole batch: many short inputs delay the last one as much as a single long one.
             Volatile.Write(ref _busySince, (inputs is [var oldest, ..] ? oldest.ArrivedAt : context.Now).Ticks);
+            context.Coordinator.CommandsPerEntry = entrySizer.LimitAt(context.Now);
             foreach (var input in inputs)
             {
                 Handle(input);

@@ -59,7 +59,6 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         (_context, _port, _metrics, _policies, _logger) = (context, port, metrics, policies, logger);
         var member = context.Settings.Session;
         _entrySizer = new EntrySizer(member.Timing.Lease);
-        context.Coordinator.CommandsPerEntry = _entrySizer.Limit;
         _notifier = new ElectionNotifier(member, context.Session, context.Feed);
         _reporter = new ClusterEventReporter(member, context.Settings.Coordinator.Members, metrics, logger);
         _link = new CoordinatorLink(context, port, logger);
@@ -93,7 +92,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         var role = new CoordinatorRole(_context, log, _port, _policies, probeAddresses, _logger);
         _link.CoordinatorLost += log.ReplaceCoordinator;
-        _loop = new DriverLoop(_context, _notifier, _sessionRole, role);
+        _loop = new DriverLoop(_context, _notifier, _sessionRole, role, _entrySizer);
         _thread = new Thread(_loop.Run) { Name = $"Failover {_context.Self}", IsBackground = true };
         _thread.Start();
         _ = role.AcceptAsync();
@@ -189,8 +188,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _reporter.Report(state, events ?? [], _notifier.IsNewEntry(now), _context.Coordinator.IsLeading);
         _context.Session.Applied(state, events, now);
         _sessionRole.NotifyApplication(before, events);
-        _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, _context.Now - now);
-        _context.Coordinator.CommandsPerEntry = _entrySizer.Limit;
+        _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, _context.Now - now, now);
+        _context.Coordinator.CommandsPerEntry = _entrySizer.LimitAt(now);
         _context.Coordinator.Applied(state, events ?? [], now);
 
         _context.Feed.Signal();

@@ -30,6 +30,9 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     /// <summary>The disk's problem as a sentence fragment, or null while it is healthy. Safe to read from any thread.</summary>
     public string? Problem => _hang is { } hang ? $"its disk ({_disk}) has not finished a write for {SecondsOf(hang):0} s" : null;
 
+    /// <summary>The flush time. Every recorded write and every probe updates it, so it is never more than seconds old.</summary>
+    public FlushTimer Flushes { get; init; } = new(TimeProvider.System);
+
     /// <summary>The disk probe. Tests replace it.</summary>
     internal Action<string> Probe { get; init; } = WriteProbeFile;
 
@@ -38,6 +41,13 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     {
         Interlocked.Increment(ref _pending);
         return new WatchedWrite(this);
+    }
+
+    /// <summary>Runs, monitors and times a write that needs one flush.</summary>
+    public async ValueTask WriteAsync(Action write)
+    {
+        using var watched = Begin();
+        await DiskThreads.RunAsync(() => Flushes.Measure(write)).ConfigureAwait(false);
     }
 
     /// <summary>Records that DotNext has flushed the log, which it does on the thread pool.</summary>
@@ -91,8 +101,9 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
 
     private static void WriteProbeFile(string directory)
     {
-        // Until the member record exists, another directory may still be moved to this path.
-        if (File.Exists(Path.Combine(directory, "member")))
+        // Until it has a member record or a later voter set, another directory may still be moved to this path.
+        var files = new DirectoryFiles(directory);
+        if (File.Exists(files.Record) || File.Exists(files.Voters))
         {
             var path = Path.Combine(directory, "disk-test");
             using var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write);
@@ -106,7 +117,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         using var write = Begin();
         try
         {
-            Probe(directory);
+            Flushes.Measure(() => Probe(directory));
             _disk = Volume.Describe(Volume.Follow(directory));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -5,6 +5,8 @@ public sealed class EntrySizerTests
 {
     private readonly EntrySizer _sizer = new(TimeSpan.FromMilliseconds(3_200));
 
+    private int Limit => _sizer.LimitAt(TimeSpan.Zero);
+
     [Theory]
     [InlineData(0, new[] { 64, 128, 256, 500, 500 })]
     [InlineData(1, new[] { 64, 100, 100, 100, 100 })]
@@ -13,8 +15,8 @@ public sealed class EntrySizerTests
     {
         var limits = expected.Select(_ =>
         {
-            _sizer.Applied(_sizer.Limit, TimeSpan.FromMilliseconds(_sizer.Limit * millisecondsEach));
-            return _sizer.Limit;
+            _sizer.Applied(Limit, TimeSpan.FromMilliseconds(Limit * millisecondsEach), TimeSpan.Zero);
+            return Limit;
         });
 
         Assert.Equal(expected, limits.ToArray());
@@ -23,11 +25,21 @@ public sealed class EntrySizerTests
     [Fact]
     public void A_slow_entry_with_few_promotions_changes_nothing()
     {
-        var before = _sizer.Limit;
+        var before = Limit;
 
-        _sizer.Applied(1, TimeSpan.FromSeconds(1));
+        _sizer.Applied(1, TimeSpan.FromSeconds(1), TimeSpan.Zero);
 
-        Assert.Equal(before, _sizer.Limit);
+        Assert.Equal(before, Limit);
+    }
+
+    [Theory]
+    [InlineData(0, 64)]
+    [InlineData(10, 16)]
+    public void An_old_measurement_no_longer_counts(int seconds, int measured)
+    {
+        _sizer.Applied(32, TimeSpan.FromSeconds(seconds), TimeSpan.Zero);
+
+        Assert.Equal((measured, 32), (_sizer.LimitAt(EntrySizer.MaxAge / 2), _sizer.LimitAt(EntrySizer.MaxAge)));
     }
 
     [Fact]

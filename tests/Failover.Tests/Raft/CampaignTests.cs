@@ -120,7 +120,7 @@ public sealed class CampaignTests
     [Fact]
     public void A_round_trip_ignores_a_single_spike_and_a_slow_connect_and_is_bounded()
     {
-        var (estimate, usual) = (new RoundTripEstimate(), TimeSpan.FromMilliseconds(1));
+        var (estimate, usual) = (new RoundTripEstimate(TimeProvider.System), TimeSpan.FromMilliseconds(1));
 
         estimate.Reset(TimeSpan.FromMinutes(1));
         Assert.Equal(RoundTripEstimate.Max, estimate.Value);

@@ -3,6 +3,7 @@ using System.Net;
 using Failover.Configuration;
 using Failover.Raft;
 using Failover.Sessions;
+using Failover.Storage;
 
 namespace Failover.Tests;
 
@@ -36,6 +37,8 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     public MemberNetwork Network { get; } = new();
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    public DiskWatch? Disk { get; init; }
 
     public int EntriesPerSnapshot { get; init; } = 2_000;
 

@@ -24,6 +24,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
             cluster.Time)
         {
             FreeSpace = freeSpace ?? DiskSpace.Free,
+            Disk = cluster.Disk,
         };
     }
 

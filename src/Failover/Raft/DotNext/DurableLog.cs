@@ -71,7 +71,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     public long LastEntryTerm => Volatile.Read(ref _lastTerm);
 
     /// <summary>How long a flush takes on this disk.</summary>
-    public TimeSpan FlushTime => _hardState.Clock.Typical;
+    public TimeSpan FlushTime => _flusher.FlushTime;
 
     /// <summary>When the pending write began; null if there is none.</summary>
     public TimeSpan? WritingSince => _hardState.Clock.Since ?? _flusher.Clock.Since;

@@ -32,7 +32,7 @@ internal sealed class HardStateStore : IAsyncDisposable
 
     public long RaftTerm => _state.RaftTerm;
 
-    /// <summary>Measures the flushes.</summary>
+    /// <summary>Tracks the pending flush.</summary>
     public WriteClock Clock { get; } = new(TimeProvider.System);
 
     /// <summary>Whether the current Raft term and vote are persisted.</summary>
@@ -116,12 +116,7 @@ internal sealed class HardStateStore : IAsyncDisposable
         }
     }
 
-    private async ValueTask WriteAsync(State state)
-    {
-        using var watched = _directory.Disk.Begin();
-        await Clock.MeasureAsync(() => new ValueTask(DiskThreads.RunAsync(() => _file.Write(state.ToHardState()))))
-            .ConfigureAwait(false);
-    }
+    private ValueTask WriteAsync(State state) => Clock.TrackAsync(() => _directory.Disk.WriteAsync(() => _file.Write(state.ToHardState())));
 
     private void Copy()
     {

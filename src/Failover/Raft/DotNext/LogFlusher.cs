@@ -24,8 +24,10 @@ internal sealed class LogFlusher(
     private (long Data, long Metadata) _durablePages = (-1, -1);
     private bool _isClosed;
 
-    /// <summary>Measures the log's flushes.</summary>
+    /// <summary>Tracks the pending write.</summary>
     public WriteClock Clock { get; } = new(TimeProvider.System);
+
+    public TimeSpan FlushTime => directory.Disk.Flushes.Typical;
 
     /// <summary>The last entry that is flushed and covered by the progress record.</summary>
     public long DurableIndex => directory.Progress.Current.LastIndex;
@@ -103,7 +105,7 @@ internal sealed class LogFlusher(
     {
         try
         {
-            await Clock.MeasureAsync(write).ConfigureAwait(false);
+            await Clock.TrackAsync(write).ConfigureAwait(false);
         }
         catch (Exception error) when (error is not (OperationCanceledException or ObjectDisposedException))
         {
@@ -132,11 +134,10 @@ internal sealed class LogFlusher(
         }
     }
 
-    private async ValueTask RecordAsync(long lastIndex, long? installed = null)
+    private ValueTask RecordAsync(long lastIndex, long? installed = null)
     {
-        using var watched = directory.Disk.Begin();
         var progress = new LogProgress(
             lastIndex, Math.Min(log.LastCommittedEntryIndex, lastIndex), installed ?? directory.Progress.Current.InstalledSnapshot);
-        await DiskThreads.RunAsync(() => directory.Progress.Write(progress)).ConfigureAwait(false);
+        return directory.Disk.WriteAsync(() => directory.Progress.Write(progress));
     }
 }

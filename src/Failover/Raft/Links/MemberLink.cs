@@ -20,7 +20,7 @@ internal sealed class MemberLink : IAsyncDisposable
     private readonly Func<TimeSpan> _responseTimeout;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stopping = new();
-    private readonly RoundTripEstimate _roundTrip = new();
+    private readonly RoundTripEstimate _roundTrip;
     private readonly Task _running;
 
     /// <summary>The pending requests. Each callback is invoked once, with the response, or with null if the channel has closed.</summary>
@@ -40,6 +40,7 @@ internal sealed class MemberLink : IAsyncDisposable
         _settings = settings;
         _responseTimeout = responseTimeout;
         _time = time;
+        _roundTrip = new RoundTripEstimate(time);
         _lostAt = time.GetTimestamp();
         _running = Task.Run(RunAsync);
     }
@@ -58,6 +59,9 @@ internal sealed class MemberLink : IAsyncDisposable
     public TimeSpan FastestRoundTrip => _roundTrip.Fastest;
 
     private TimeSpan Limit => _responseTimeout() + (4 * RoundTrip);
+
+    private TimeSpan FirstConnectTimeout =>
+        new(Math.Max(2 * _settings.Timing.ConnectTimeout.Ticks, Math.Min(8 * RoundTrip.Ticks, 2 * MaxConnectTime.Ticks)));
 
     /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
     private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
@@ -102,12 +106,12 @@ internal sealed class MemberLink : IAsyncDisposable
     }
 
     /// <summary>
-    /// Measures the round trip again if it is long enough to affect the timeouts. Between two followers no heartbeat does, and the first
-    /// estimate includes the handshake and the JIT.
+    /// Measures the round trip again if it is old, or long enough to affect the timeouts. Between two followers no heartbeat does, and the
+    /// first estimate includes the handshake and the JIT.
     /// </summary>
     public void RefreshRoundTrip()
     {
-        if (4 * RoundTrip > _settings.Timing.RequestTimeout)
+        if (_roundTrip.IsStale || 4 * RoundTrip > _settings.Timing.RequestTimeout)
         {
             // A pre-vote for Raft term 0 changes nothing, and every release responds to it.
             Send(new RaftRequest.Vote(0, 0, 0, IsPreVote: true), static _ => { });
@@ -196,22 +200,21 @@ internal sealed class MemberLink : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        var shortest = 2 * _settings.Timing.ConnectTimeout;
-        var (first, limit) = (shortest, shortest);
+        // Null after a connection, so that the next timeout follows from its last round trips and not from how long it took to open.
+        TimeSpan? next = null;
         while (!_stopping.IsCancellationRequested)
         {
-            var began = _time.GetTimestamp();
+            var (began, limit) = (_time.GetTimestamp(), next ?? FirstConnectTimeout);
             try
             {
                 var channel = await ConnectAsync(limit).ConfigureAwait(false);
-                var took = _time.GetElapsedTime(began);
-                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * MaxConnectTime.Ticks)));
-                await UseAsync(channel, took / 2).ConfigureAwait(false);
+                next = null;
+                await UseAsync(channel, _time.GetElapsedTime(began) / 2).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {
                 // Retry sooner than the OS would retransmit a lost packet, and double the timeout for a distant member.
-                limit = limit < MaxConnectTime ? 2 * limit : first;
+                next = limit < MaxConnectTime ? 2 * limit : null;
                 continue;
             }
             catch (Exception)
