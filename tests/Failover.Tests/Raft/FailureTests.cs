@@ -34,6 +34,22 @@ public sealed class FailureTests
         await restarted.Machine.UntilAsync("a", "b", "c");
     }
 
+    [Theory]
+    [InlineData(nameof(IReplicatedLogObserver.BusySince))]
+    [InlineData(nameof(IReplicatedLogObserver.OnCoordinatorChanged))]
+    public async Task An_exception_in_the_heartbeat_or_leadership_loop_fails_the_member(string throwing)
+    {
+        await using var cluster = ManualCluster.Create(2);
+        await cluster.StartAllAsync();
+        var member = cluster.Member("m1");
+        member.Observer.Throwing = throwing;
+
+        member.Log.Node.Campaign();
+
+        await member.Observer.Changed.UntilAsync(() => member.Observer.Failure is not null, "failed");
+        Assert.Equal(throwing, member.Observer.Failure!.Message);
+    }
+
     [Fact]
     public async Task A_failed_member_confirms_no_leadership()
     {

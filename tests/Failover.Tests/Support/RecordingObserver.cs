@@ -10,7 +10,14 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
 
     public Signal Changed { get; } = new();
 
-    public TimeSpan? BusySince { get; set; }
+    /// <summary>The name of the property or method that throws, if any.</summary>
+    public string? Throwing { get; set; }
+
+    public TimeSpan? BusySince
+    {
+        get => Throwing == nameof(BusySince) ? throw new InvalidOperationException(Throwing) : field;
+        set;
+    }
 
     public long? LeadsIn { get; private set; }
 
@@ -33,7 +40,9 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
 
     public void OnCeasedCoordinator(long raftTerm) => Record($"ceased {raftTerm}", () => LeadsIn = null);
 
-    public void OnCoordinatorChanged(string? member) => Record($"coordinator {member ?? "-"}", () => Coordinator = member);
+    public void OnCoordinatorChanged(string? member) => Record(
+        $"coordinator {member ?? "-"}",
+        () => Coordinator = Throwing == nameof(OnCoordinatorChanged) ? throw new InvalidOperationException(Throwing) : member);
 
     /// <summary>The members whose Raft terms were rejected.</summary>
     public ConcurrentQueue<string> RejectedTerms { get; } = [];

@@ -17,13 +17,13 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
     private string? _coordinator;
     private long _changes;
 
-    public LeadershipWatcher(RaftNode node, string self, IReplicatedLogObserver observer)
+    public LeadershipWatcher(RaftNode node, string self, IReplicatedLogObserver observer, FatalError failure)
     {
         _node = node;
         _observer = observer;
         _self = self;
         _node.LeaderChanged += OnLeaderChanged;
-        _loop = RunAsync();
+        _loop = RunAsync(failure);
     }
 
     /// <summary>This member's announced leadership, or null. Check its token, because it may have just ended.</summary>
@@ -67,30 +67,43 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
         _notices.Writer.TryWrite(new Notice.LeaderSeen(change, leader?.Name, isSelf ? node.AuditTrail.Term : null));
     }
 
-    private async Task RunAsync()
+    private async Task RunAsync(FatalError failure)
     {
         await foreach (var notice in _notices.Reader.ReadAllAsync().ConfigureAwait(false))
         {
-            switch (notice)
+            try
             {
-                case Notice.LeaderSeen seen:
-                    Announce(seen.Leader);
-                    if (seen.OwnTerm is { } term)
-                    {
-                        _ = AwaitReadinessAsync(seen.Change, term);
-                    }
-
-                    break;
-                case Notice.Ready ready when ready.Change == Interlocked.Read(ref _changes) && !ready.Held.Ended.IsCancellationRequested:
-                    Begin(ready.Held);
-                    break;
-                case Notice.Ended ended when _held?.RaftTerm == ended.RaftTerm:
-                    End(ended.RaftTerm);
-                    break;
-                case Notice.Settle settle:
-                    settle.Completion.TrySetResult();
-                    break;
+                Handle(notice);
             }
+            catch (Exception error)
+            {
+                // The loop continues, because the shutdown that follows waits for it.
+                failure.Report(error);
+            }
+        }
+    }
+
+    private void Handle(Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.LeaderSeen seen:
+                Announce(seen.Leader);
+                if (seen.OwnTerm is { } term)
+                {
+                    _ = AwaitReadinessAsync(seen.Change, term);
+                }
+
+                break;
+            case Notice.Ready ready when ready.Change == Interlocked.Read(ref _changes) && !ready.Held.Ended.IsCancellationRequested:
+                Begin(ready.Held);
+                break;
+            case Notice.Ended ended when _held?.RaftTerm == ended.RaftTerm:
+                End(ended.RaftTerm);
+                break;
+            case Notice.Settle settle:
+                settle.Completion.TrySetResult();
+                break;
         }
     }
 

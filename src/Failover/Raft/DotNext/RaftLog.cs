@@ -232,7 +232,7 @@ internal sealed class RaftLog : IReplicatedLog
             AuditTrail = storage,
         };
 
-        var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
+        var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure));
         Add(node);
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
         var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, IsReachable, queued, _time));

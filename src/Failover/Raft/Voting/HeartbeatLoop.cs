@@ -47,6 +47,19 @@ internal sealed class HeartbeatLoop(
 
     private void Run()
     {
+        try
+        {
+            RunUntilClosed();
+        }
+        catch (Exception error)
+        {
+            // An exception that leaves a thread would end the application's process.
+            failure.Report(error);
+        }
+    }
+
+    private void RunUntilClosed()
+    {
         while (!_isClosing)
         {
             var wait = failure.HasOccurred || settings.Members.Count == 1 ? Timeout.InfiniteTimeSpan : node.Leads ? Lead() : Follow();
