@@ -1,4 +1,5 @@
 using Failover.AspNetCore.Responses;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Access;
@@ -10,6 +11,7 @@ namespace Failover.AspNetCore.Access;
 internal static class CsrfGuard
 {
     private const string FetchSite = "Sec-Fetch-Site";
+    private const string SameOrigin = "same-origin";
 
     private const int HttpPort = 80;
     private const int HttpsPort = 443;
@@ -17,14 +19,19 @@ internal static class CsrfGuard
     /// <summary>Rejects a cross-site request.</summary>
     public static void Check(HttpRequest request)
     {
-        if (request.Headers.TryGetValue(FetchSite, out var site) && site != "same-origin" && site != "none")
+        if (request.Headers.TryGetValue(FetchSite, out var site) && site != SameOrigin && site != "none")
         {
-            throw Reject(FetchSite);
+            throw Reject(FetchSite, $"the {FetchSite} header '{SafeText.Of(site)}' indicates a request from another site");
         }
 
-        if (request.Headers.Origin is { Count: > 0 } origin && !(origin is [{ } only] && IsOwn(only, request.Host)))
+        // Scripts cannot set Sec-Fetch-Site, and the browser knows the address that it used, which a proxy may change in Host. Browsers
+        // send that header only over HTTPS and to localhost.
+        if (site != SameOrigin && request.Headers.Origin is { Count: > 0 } origin && !(origin is [{ } only] && IsOwn(only, request.Host)))
         {
-            throw Reject("Origin");
+            throw Reject(
+                "Origin",
+                $"the Origin header '{SafeText.Of(origin)}' does not match the Host header '{SafeText.Of(request.Host.Value)}'; behind a " +
+                "proxy, use HTTPS or forward the original Host header with its port (nginx: proxy_set_header Host $http_host)");
         }
     }
 
@@ -35,8 +42,5 @@ internal static class CsrfGuard
         && uri.IdnHost.Trim('[', ']').Equals(host.Host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         && uri.Port == (host.Port ?? (uri.Scheme == Uri.UriSchemeHttps ? HttpsPort : HttpPort));
 
-    private static ProblemException Reject(string header) => new(
-        StatusCodes.Status403Forbidden,
-        $"the {header} header indicates a request from another site; behind a proxy, forward the original Host header",
-        header);
+    private static ProblemException Reject(string header, string message) => new(StatusCodes.Status403Forbidden, message, header);
 }

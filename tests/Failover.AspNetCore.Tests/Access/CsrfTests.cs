@@ -43,6 +43,25 @@ public sealed class CsrfTests : IAsyncLifetime
     public async Task A_same_origin_command_is_accepted(string host, string origin, string site)
     {
         await OperatorHost.ReadAsync(await _host.PostAsync(Act, "{}", ("Host", host), ("Origin", origin), ("Sec-Fetch-Site", site)));
+        await OperatorHost.ReadAsync(await _host.PostAsync(Act, "{}", ("Host", host), ("Origin", origin)));
+    }
+
+    [Theory]
+    [InlineData("ops.example")]
+    [InlineData("10.0.0.1:8080")]
+    public async Task Behind_a_proxy_that_changes_the_host_only_the_browser_can_vouch_for_the_origin(string host)
+    {
+        (string, string?)[] headers = [("Host", host), ("Origin", "https://ops.example:8443")];
+
+        await OperatorHost.ReadAsync(await _host.PostAsync(Act, "{}", [.. headers, ("Sec-Fetch-Site", "same-origin")]));
+        await OperatorHost.ReadProblemAsync(
+            await _host.PostAsync(Act, "{}", [.. headers, ("Sec-Fetch-Site", "same-site")]), HttpStatusCode.Forbidden);
+        var problem = await OperatorHost.ReadProblemAsync(await _host.PostAsync(Act, "{}", headers), HttpStatusCode.Forbidden);
+
+        Assert.Contains(
+            $"'https://ops.example:8443' does not match the Host header '{host}'",
+            problem.GetProperty("detail").GetString(),
+            StringComparison.Ordinal);
     }
 
     [Fact]
