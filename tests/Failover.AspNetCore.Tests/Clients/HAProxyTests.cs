@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Text;
 using Failover.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -18,6 +19,7 @@ public sealed class HAProxyTests : IAsyncDisposable
 
     private readonly TempDirectory _directory = new();
     private readonly ConcurrentQueue<string> _output = new();
+    private readonly UdpClient _dns = new(new IPEndPoint(IPAddress.Loopback, 0));
     private readonly HttpClient _client;
     private MemberProcess? _haproxy;
 
@@ -40,6 +42,7 @@ public sealed class HAProxyTests : IAsyncDisposable
             await _haproxy.DisposeAsync();
         }
 
+        _dns.Dispose();
         _directory.Dispose();
     }
 
@@ -96,10 +99,45 @@ public sealed class HAProxyTests : IAsyncDisposable
         });
     }
 
+    [Fact]
+    public async Task A_name_that_cannot_be_resolved_affects_only_its_server()
+    {
+        Assert.SkipWhen(Program is null, "haproxy is not installed (package haproxy).");
+        await using var server = await LocalServer.StartAsync(
+            app =>
+            {
+                app.MapGet("/failover/elections/orders/is-leader", () => Results.Ok());
+                app.MapGet("/name", () => "n2");
+            },
+            _ => { });
+        _ = ResolveOnlyAsync("n2");
+        await StartAsync(member => $"http://{member}.test:{new Uri(server.Address).Port}");
+
+        await WaitForOnlyAsync("n2");
+    }
+
+    /// <summary>Responds with 127.0.0.1 to queries for names that begin with a label, and with NXDOMAIN to all others (RFC 1035).</summary>
+    private async Task ResolveOnlyAsync(string label)
+    {
+        const int HeaderLength = 12;
+        while (true)
+        {
+            var received = await _dns.ReceiveAsync(Cancel);
+            var query = received.Buffer;
+            var exists = Encoding.ASCII.GetString(query, HeaderLength + 1, query[HeaderLength]) == label;
+            var question = query[HeaderLength..(Array.IndexOf(query, (byte)0, HeaderLength) + 5)];
+            byte[] response = exists
+                ? [.. query[..2], 0x81, 0x80, 0, 1, 0, 1, 0, 0, 0, 0, .. question, 0xC0, HeaderLength, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, 127, 0, 0, 1]
+                : [.. query[..2], 0x81, 0x83, 0, 1, 0, 0, 0, 0, 0, 0, .. question];
+            await _dns.SendAsync(response, received.RemoteEndPoint, Cancel);
+        }
+    }
+
     private async Task StartAsync(Func<string, string> addressOf)
     {
         var text = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/haproxy/haproxy.cfg"), Cancel);
         text = text.Replace("bind :8000", $"bind {SocketPath}", StringComparison.Ordinal);
+        text = text.Replace("parse-resolv-conf", $"nameserver test {_dns.Client.LocalEndPoint}", StringComparison.Ordinal);
         foreach (var member in new[] { "n1", "n2", "n3" })
         {
             text = text.Replace($"{member}.example.com:8080", new Uri(addressOf(member)).Authority, StringComparison.Ordinal);
