@@ -86,28 +86,17 @@ internal abstract class HostCommand : CliCommand
     /// <summary>Runs the member until it stops. <see cref="Environment.ExitCode"/> then shows whether it failed.</summary>
     protected static async Task HostAsync(Call call, ServeOptions options, CancellationToken cancellationToken)
     {
+        var origins = new SettingOrigins();
         try
         {
-            await using var host = new VoterHost(options);
+            await using var host = new VoterHost(options, origins);
             await host.StartAsync(cancellationToken);
             StartupReport.Print(call, host, options);
             await host.WaitAsync(cancellationToken);
         }
-        catch (OptionsValidationException error)
+        catch (Exception error) when (Describe(error) is { } described)
         {
-            throw Invalid([.. error.Failures]);
-        }
-        catch (Exception error) when (error is InvalidDataException or FormatException)
-        {
-            throw Invalid([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]);
-        }
-        catch (IOException error) when (error.InnerException is AddressInUseException)
-        {
-            throw new CliException(ExitCode.Failed, error.Message, error) { Next = ["Choose another address with --http."] };
-        }
-        catch (Exception error) when (error is FailoverException or DataDirectoryException or SocketException)
-        {
-            throw new CliException(ExitCode.Failed, error.Message, error);
+            throw origins.Explain(described);
         }
     }
 
@@ -139,6 +128,18 @@ internal abstract class HostCommand : CliCommand
         HttpsCertificate = call.Get(call.Options.Certificate) is { } certificate
             ? new TlsOptions { Certificate = certificate, Key = call.Get(call.Options.Key) }
             : null,
+    };
+
+    private static CliException? Describe(Exception error) => error switch
+    {
+        CliException described => described,
+        OptionsValidationException invalid => Invalid([.. invalid.Failures]),
+        InvalidDataException or FormatException =>
+            Invalid([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]),
+        IOException { InnerException: AddressInUseException } =>
+            new CliException(ExitCode.Failed, error.Message, error) { Next = ["Choose another address with --http."] },
+        FailoverException or DataDirectoryException or SocketException => new CliException(ExitCode.Failed, error.Message, error),
+        _ => null,
     };
 
     private static CliException Invalid(string[] problems) => problems.Length == 1

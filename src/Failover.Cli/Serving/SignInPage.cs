@@ -8,10 +8,9 @@ namespace Failover.Cli.Serving;
 /// <summary>The page on which users enter their token to open the dashboard.</summary>
 internal static class SignInPage
 {
-    public const string Path = "/sign-in";
+    public const string Name = "sign-in";
 
     private const string Field = "token";
-    private const string Dashboard = "/failover/";
     private const int MaxFormBytes = 4_096;
 
     private const string Form = """
@@ -38,8 +37,12 @@ internal static class SignInPage
 
     public static void Map(IEndpointRouteBuilder endpoints, TokenRegistry users)
     {
-        endpoints.MapGet(Path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
-        endpoints.MapPost(Path, context => SignInAsync(context, users));
+        // The page is also inside the dashboard, because a proxy may publish nothing else.
+        foreach (var path in new[] { $"/{Name}", $"{DashboardPath.Prefix}/{Name}" })
+        {
+            endpoints.MapGet(path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
+            endpoints.MapPost(path, context => SignInAsync(context, users));
+        }
     }
 
     private static async Task SignInAsync(HttpContext context, TokenRegistry users)
@@ -58,15 +61,17 @@ internal static class SignInPage
             return;
         }
 
-        // Hide the cookie from scripts and from cross-site requests.
+        // Hide the cookie from scripts and from cross-site requests. Without a path, the browser limits it to this page's directory, which
+        // hides it from the other applications behind a proxy. That proxy may also terminate TLS.
         context.Response.Cookies.Append(TokenAuthentication.Cookie, token, new CookieOptions
         {
             HttpOnly = true,
             SameSite = SameSiteMode.Strict,
-            Secure = context.Request.IsHttps,
+            Path = context.Request.Path.Value!.EndsWith('/') ? "/" : null,
+            Secure = context.Request.IsHttps || context.Request.Headers.Origin.ToString().StartsWith("https:", StringComparison.Ordinal),
         });
         context.Response.StatusCode = StatusCodes.Status303SeeOther;
-        context.Response.Headers.Location = Dashboard;
+        context.Response.Headers.Location = DashboardPath.LinkFrom(context.Request.Path);
     }
 
     private static Task ShowAsync(HttpContext context, int status, string message)

@@ -3,6 +3,7 @@ using Failover.AspNetCore;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Net.Http.Headers;
 
 namespace Failover.Cli.Serving;
 
@@ -30,7 +31,7 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
         var header = Context.Request.Headers.Authorization.ToString();
         var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
             ? header[Prefix.Length..].Trim()
-            : Context.Request.Cookies[Cookie];
+            : ReadCookie();
         return Task.FromResult(
             string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
             : users.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
@@ -45,7 +46,7 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
             && HttpMethods.IsGet(request.Method)
             && request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal))
         {
-            Context.Response.Redirect(SignInPage.Path);
+            Context.Response.Redirect(DashboardPath.LinkFrom(request.Path, SignInPage.Name));
             return Task.CompletedTask;
         }
 
@@ -73,6 +74,11 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
             .AddPolicy(FailoverPolicies.View, policy => policy.RequireAuthenticatedUser())
             .AddPolicy(FailoverPolicies.Operate, policy => policy.RequireRole(OperatorRole));
     }
+
+    /// <summary>A browser also sends the cookies of other clusters on the same host, after the one with the longest path.</summary>
+    private string? ReadCookie() => CookieHeaderValue.TryParseList(Context.Request.Headers.Cookie!, out var cookies)
+        ? cookies.Where(cookie => cookie.Name == Cookie).Select(cookie => Uri.UnescapeDataString(cookie.Value.AsSpan())).FirstOrDefault()
+        : null;
 
     private static AuthenticationTicket TicketOf(TokenHolder holder)
     {

@@ -27,8 +27,10 @@ internal sealed class VoterHost : IAsyncDisposable
     private readonly WebApplication _app;
     private bool _isStarted;
 
+    /// <param name="options">The command line.</param>
+    /// <param name="origins">Receives the origins of the settings before any of them is used.</param>
     /// <exception cref="CliException">The settings of the management API are invalid.</exception>
-    public VoterHost(ServeOptions options)
+    public VoterHost(ServeOptions options, SettingOrigins? origins = null)
     {
         // Settings are read once, so do not use up the system's limited file watchers.
         var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
@@ -37,6 +39,7 @@ internal sealed class VoterHost : IAsyncDisposable
             Args = ["--hostBuilder:reloadConfigOnChange=false", .. options.Settings],
         });
         AddSettings(builder.Configuration, options);
+        origins?.Record(builder.Configuration);
         Operators = TokenRegistry.Read(builder.Configuration, options.Token);
         AllowsAnonymous = options.AllowsAnonymous;
 
@@ -50,16 +53,16 @@ internal sealed class VoterHost : IAsyncDisposable
         TokenAuthentication.AddTo(builder.Services, Operators);
         MetricsEndpoint.AddTo(builder.Services);
         ServeUrls(builder, options);
-        ServesHttps = options.ServesHttp && HasHttpsAddress(builder.Configuration);
+        ServesHttps = options.Urls.Count > 0 ? options.Urls.Any(IsHttps) : options.ServesHttp && HasHttpsAddress(builder.Configuration);
         UseCertificate(builder, ServesHttps ? options.HttpsCertificate : null);
 
-        _app = builder.Build();
+        _app = Build(builder);
         _app.MapGet("/", context =>
         {
-            context.Response.Redirect("/failover/");
+            context.Response.Redirect(DashboardPath.LinkFrom(context.Request.Path));
             return Task.CompletedTask;
         });
-        _app.MapFailover("/failover");
+        _app.MapFailover(DashboardPath.Prefix);
         SignInPage.Map(_app, Operators);
         MetricsEndpoint.Map(_app, options.AllowsAnonymous);
         _app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = check => check.Tags.Contains("live") });
@@ -103,7 +106,8 @@ internal sealed class VoterHost : IAsyncDisposable
         }
         catch (Exception error) when (ServesHttps && error is CryptographicException or FileNotFoundException)
         {
-            throw CliException.Usage($"The HTTPS certificate in the Kestrel settings cannot be used: {error.Message}");
+            throw CliException.Usage(
+                $"The HTTPS certificate in Kestrel:Certificates or Kestrel:Endpoints cannot be used: {error.Message}");
         }
         catch (InvalidOperationException error)
         {
@@ -115,6 +119,19 @@ internal sealed class VoterHost : IAsyncDisposable
     public Task WaitAsync(CancellationToken cancellationToken) => _app.WaitForShutdownAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    private static WebApplication Build(WebApplicationBuilder builder)
+    {
+        try
+        {
+            return builder.Build();
+        }
+        catch (InvalidOperationException error)
+        {
+            // For example, a log level is unknown.
+            throw CliException.Usage($"The settings cannot be used: {error.Message}");
+        }
+    }
 
     /// <summary>Gives the settings file the precedence of <c>appsettings.json</c>: below variables and the command line.</summary>
     private static void AddSettings(ConfigurationManager configuration, ServeOptions options)
@@ -150,6 +167,7 @@ internal sealed class VoterHost : IAsyncDisposable
         else if (options.Urls.Count > 0)
         {
             builder.WebHost.UseUrls([.. options.Urls]);
+            builder.WebHost.ConfigureKestrel(kestrel => kestrel.Configure(KestrelSettings(configuration, options)));
         }
         else if (!places.Any(place => configuration.GetSection(place).Exists()))
         {
@@ -157,10 +175,30 @@ internal sealed class VoterHost : IAsyncDisposable
         }
     }
 
+    /// <summary>Kestrel's settings without those that would override <c>--http</c>, or are meant for the program.</summary>
+    private static IConfiguration KestrelSettings(ConfigurationManager configuration, ServeOptions options)
+    {
+        return new ConfigurationBuilder()
+            .AddInMemoryCollection(configuration.GetSection("Kestrel").AsEnumerable(makePathsRelative: true).Where(Applies))
+            .Build();
+
+        bool Applies(KeyValuePair<string, string?> setting) => setting.Key.ToUpperInvariant().Split(':') switch
+        {
+            ["ENDPOINTS", ..] => false,
+            ["CERTIFICATES", ..] => options.HttpsCertificate is null && options.Urls.Any(IsHttps),
+
+            // A gRPC server allows only HTTP/2, which browsers and the CLI do not use without TLS.
+            ["ENDPOINTDEFAULTS", "PROTOCOLS"] => options.Run is null,
+            _ => true,
+        };
+    }
+
+    private static bool IsHttps(string? urls) => urls?.Contains("https://", StringComparison.OrdinalIgnoreCase) == true;
+
     private static bool HasHttpsAddress(ConfigurationManager configuration) =>
         !string.IsNullOrEmpty(configuration["https_ports"])
         || configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]).Append(configuration["urls"])
-            .Any(urls => urls?.Contains("https://", StringComparison.OrdinalIgnoreCase) == true);
+            .Any(IsHttps);
 
     private static void UseCertificate(WebApplicationBuilder builder, TlsOptions? specified)
     {
