@@ -1,11 +1,13 @@
+using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Cli.Output;
 
 /// <summary>The CLI's environment (console, variables, clock and HTTP), which tests replace.</summary>
-internal sealed record CliHost
+internal sealed partial record CliHost
 {
-    private const int StandardOutput = 1;
+    private const int UnixOutput = 1;
+    private const int WindowsOutput = -11;
     private const int DefaultWidth = 120;
     private const int MinWidth = 40;
 
@@ -65,7 +67,7 @@ internal sealed record CliHost
     }
 
     /// <summary>
-    /// Opens standard output if it is a pipe. On Unix, the console stream ignores a broken pipe, so a streaming command would never exit.
+    /// Opens standard output if it is a pipe. The console stream ignores a broken pipe, so a streaming command would never exit.
     /// </summary>
     private static PipedOutput? OpenPipe()
     {
@@ -74,13 +76,12 @@ internal sealed record CliHost
             return null;
         }
 
-        if (OperatingSystem.IsWindows())
-        {
-            return new PipedOutput(Console.OpenStandardOutput());
-        }
-
         // Use the console stream for a file: standard error may share it, and a FileStream would overwrite that output.
-        var stream = new FileStream(new SafeFileHandle(StandardOutput, ownsHandle: false), FileAccess.Write, bufferSize: 0);
-        return stream.CanSeek ? null : new PipedOutput(stream);
+        var handle = new SafeFileHandle(OperatingSystem.IsWindows() ? GetStdHandle(WindowsOutput) : UnixOutput, ownsHandle: false);
+        var stream = handle.IsInvalid ? null : new FileStream(handle, FileAccess.Write, bufferSize: 0);
+        return stream is { CanSeek: false } ? new PipedOutput(stream) : null;
     }
+
+    [LibraryImport("kernel32")]
+    private static partial nint GetStdHandle(int stream);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Failover.Cli.Output;
@@ -9,13 +10,15 @@ namespace Failover.Cli.Output;
 /// </summary>
 internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.InvariantCulture)
 {
-    /// <summary>EPIPE.</summary>
-    private const int BrokenPipe = 32;
-
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
     private bool _hasReader = true;
 
     public override Encoding Encoding => Utf8;
+
+    /// <summary>Recognizes ERROR_BROKEN_PIPE, ERROR_NO_DATA and ERROR_PIPE_NOT_CONNECTED on Windows, and EPIPE elsewhere.</summary>
+    public static bool IsBrokenPipe(int hResult, OSPlatform platform) => platform == OSPlatform.Windows
+        ? unchecked((uint)hResult) is 0x8007_006D or 0x8007_00E8 or 0x8007_00E9
+        : hResult == 32;
 
     /// <summary>Writes the buffered output. Once the reader has closed the pipe, discards the output and returns false.</summary>
     public bool TryFlush()
@@ -27,7 +30,7 @@ internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.Invari
             {
                 pipe.Write(Utf8.GetBytes(text.ToString()));
             }
-            catch (IOException error) when (error.HResult == BrokenPipe)
+            catch (IOException error) when (IsBrokenPipe(error.HResult, OperatingSystem.IsWindows() ? OSPlatform.Windows : default))
             {
                 _hasReader = false;
             }

@@ -21,8 +21,17 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
     /// <summary>The response that carries the program's process id.</summary>
     public const string Started = "started";
 
+    /// <summary>The response that carries a limitation of the environment, which the trial run has found.</summary>
+    public const string Limited = "limited";
+
+    /// <summary>The response when a run reaches <see cref="Deadlines.StopAt"/>. Later deadlines do not undo the stop.</summary>
+    public const string Stopping = "stopping";
+
     /// <summary>The response that carries a <see cref="ProgramExit"/>, after the whole group has ended.</summary>
     public const string Exited = "exited";
+
+    /// <summary>The only argument of a trial process.</summary>
+    private const string Trial = "trial";
 
     /// <summary>Waits are short because they do not count system sleep, which the lease clock does.</summary>
     private const int MaxWaitMs = 100;
@@ -41,9 +50,14 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         ? [Environment.ProcessPath!, Environment.GetCommandLineArgs()[0], Command]
         : [Environment.ProcessPath!, Command];
 
-    /// <summary>The entry point. Without arguments it exits immediately, which makes it the process of a trial run.</summary>
+    /// <summary>The entry point of the guardian, and of its trial process.</summary>
     public static int Run(string[] arguments)
     {
+        if (arguments is [Trial] && !OperatingSystem.IsWindows())
+        {
+            UnixSession.WaitToBeFound();
+        }
+
         if (arguments is not [var handle, _, ..])
         {
             return ExitCode.Done;
@@ -51,11 +65,17 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
 
         // A service manager may signal all of its processes, but the guardian must outlive the program.
         PosixSignal[] signals = [PosixSignal.SIGTERM, PosixSignal.SIGINT, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
-        var ignored = Array.ConvertAll(signals, signal => PosixSignalRegistration.Create(signal, context => context.Cancel = true));
+        PosixSignalRegistration[] ignored =
+        [
+            .. signals.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = true)),
+            .. UnixSignals.HandleForwarded(_ => { }),
+        ];
 
         // Background threads use the pipe and the event until the process exits, so they are not disposed of.
         var pipe = new AnonymousPipeClientStream(PipeDirection.Out, handle);
-        ProcessGroup group = OperatingSystem.IsWindows() ? WindowsJob.OfThisProcess() : UnixSession.Create(pipe.SafePipeHandle);
+        ProcessGroup group = OperatingSystem.IsWindows()
+            ? WindowsJob.OfThisProcess()
+            : UnixSession.Create((int)pipe.SafePipeHandle.DangerousGetHandle());
         var responses = TextWriter.Synchronized(new StreamWriter(pipe) { AutoFlush = true });
         new Guardian(group, arguments[1..], responses, new AutoResetEvent(initialState: false)).Serve();
         GC.KeepAlive(ignored);
@@ -76,6 +96,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
 
             run = request.Run;
             var exit = RunProgram(request.Term);
+            group.Track(0);
             Respond($"{Exited} {exit.Code} {exit.Description}");
         }
     }
@@ -98,22 +119,28 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         Environment.SetEnvironmentVariable(ProgramEnvironment.Term, term.ToString(CultureInfo.InvariantCulture));
         if (Clock.GetTimestamp() >= _request.Deadlines.StopAt)
         {
+            Respond(Stopping);
             return ProgramExit.NotStarted("the leadership was ending");
         }
 
         try
         {
-            var (id, wait) = group.Start(term == GuardianRequest.TrialTerm ? CommandLine : command);
+            var (id, wait) = group.Start(term == GuardianRequest.TrialTerm ? [.. CommandLine, Trial] : command);
+            Respond($"{Started} {id}");
+            foreach (var limitation in term == GuardianRequest.TrialTerm ? group.Examine(id) : [])
+            {
+                Respond($"{Limited} {limitation}");
+            }
+
             _exit = null;
             InBackground(() => _exit = wait());
-            Respond($"{Started} {id}");
         }
         catch (Win32Exception error)
         {
             return ProgramExit.NotStarted(error.Message);
         }
 
-        var isOverdue = term != GuardianRequest.TrialTerm && WaitForEnd();
+        var isOverdue = WaitForEnd();
         group.Kill();
         while (_exit is null)
         {
@@ -129,7 +156,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         var isStopping = false;
 
         // A shell dies of SIGTERM immediately, but its children still get their grace period.
-        while (!_isWrapperGone && (_exit is null || (isStopping && !group.IsEmpty)))
+        while (!_isWrapperGone && ((isStopping && !group.IsEmpty) || _exit is null))
         {
             var (now, (stopAt, killAt)) = (Clock.GetTimestamp(), _request.Deadlines);
             if (now >= killAt)
@@ -141,6 +168,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
             {
                 isStopping = true;
                 group.Terminate();
+                Respond(Stopping);
             }
 
             var remaining = Clock.GetElapsedTime(now, isStopping ? killAt : stopAt);

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Failover.Configuration;
+using Failover.Diagnostics;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -8,10 +9,9 @@ namespace Failover.Cli.Running;
 /// <summary>Keeps a guardian ready, also on a standby, so that its startup never delays a failover. Thread-safe.</summary>
 internal sealed class GuardianKeeper(RunOptions options, ClusterSettings settings, ILogger<GuardianKeeper> logger) : BackgroundService
 {
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
-
     private readonly SemaphoreSlim _gate = new(1);
-    private GuardianProcess? _current;
+    private volatile GuardianProcess? _current;
+    private GuardianProcess? _exited;
 
     /// <summary>Returns the guardian, after replacing it if it has exited.</summary>
     /// <exception cref="FailoverException">No guardian can be started.</exception>
@@ -23,7 +23,7 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
         {
             if (_current is not { Exited.IsCompleted: false })
             {
-                starting = new GuardianProcess(options, settings, logger);
+                starting = new GuardianProcess(options, settings.Timing, settings.Self, logger);
                 await starting.PrepareAsync(cancellationToken);
                 _current?.Dispose();
                 (_current, starting) = (starting, null);
@@ -33,12 +33,22 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
         }
         catch (Exception error) when (error is IOException or Win32Exception)
         {
-            throw new FailoverException($"The guardian process '{string.Join(' ', Guardian.CommandLine)}' failed: {error.Message}", error);
+            throw new FailoverException(
+                $"The guardian process '{string.Join(' ', options.GuardianCommand)}' failed: {error.Message}", error);
         }
         finally
         {
             starting?.Dispose();
             _gate.Release();
+        }
+    }
+
+    /// <summary>Sends a signal to the program. A standby ignores it.</summary>
+    public void Forward(int signal)
+    {
+        if (_current?.Forward(signal) == true)
+        {
+            logger.SignalForwarded(signal);
         }
     }
 
@@ -55,20 +65,23 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
         _current?.Dispose();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (true)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        new SupervisedLoop("guardian", GetAsync, TimeProvider.System, logger)
         {
-            try
-            {
-                await (await GetAsync(stoppingToken)).Exited.WaitAsync(stoppingToken);
-                logger.GuardianExited();
-            }
-            catch (FailoverException error)
-            {
-                logger.GuardianNotStarted(error.Message, RetryDelay.TotalSeconds);
-                await Task.Delay(RetryDelay, TimeProvider.System, stoppingToken);
-            }
+            WaitForWork = WaitForExitAsync,
+            LogFailure = (error, delay) => logger.GuardianNotStarted(error.Message, delay.TotalSeconds),
+        }.RunAsync(stoppingToken);
+
+    private async ValueTask<bool> WaitForExitAsync(CancellationToken cancellationToken)
+    {
+        // After a failed start, the current guardian is still the one whose exit was logged.
+        if (_current is { } guardian && guardian != _exited)
+        {
+            await guardian.Exited.WaitAsync(cancellationToken);
+            _exited = guardian;
+            logger.GuardianExited();
         }
+
+        return true;
     }
 }

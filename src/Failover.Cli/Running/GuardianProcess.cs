@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.IO.Pipes;
-using Failover.Configuration;
 using Failover.Leases;
+using Failover.Sessions;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Cli.Running;
@@ -13,25 +13,30 @@ internal sealed class GuardianProcess : IDisposable
     private static readonly TimeProvider Clock = BootTimeProvider.Instance;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long to wait for a dead guardian's last responses. Another process may have inherited its end of the pipe.</summary>
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(1);
+
     private readonly RunOptions _options;
-    private readonly ClusterSettings _settings;
+    private readonly Timing _timing;
     private readonly ILogger _logger;
     private readonly Process _process;
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _drained = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile TaskCompletionSource<ProgramExit>? _exit;
-    private ProcessGroup? _group;
+    private volatile ProcessGroup? _group;
+    private volatile bool _isStopping;
     private long _run;
     private long _term;
-    private int _pendingRequests;
+    private long _silentTicks;
 
     /// <summary>Starts a guardian. Call <see cref="PrepareAsync"/> next.</summary>
-    public GuardianProcess(RunOptions options, ClusterSettings settings, ILogger logger)
+    public GuardianProcess(RunOptions options, Timing timing, string member, ILogger logger)
     {
-        (_options, _settings, _logger) = (options, settings, logger);
+        (_options, _timing, _logger) = (options, timing, logger);
         var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
         try
         {
-            _process = Process.Start(Describe([.. Guardian.CommandLine, pipe.GetClientHandleAsString(), .. options.Command]))!;
+            _process = Process.Start(Describe([.. options.GuardianCommand, pipe.GetClientHandleAsString(), .. options.Command], member))!;
         }
         finally
         {
@@ -45,7 +50,7 @@ internal sealed class GuardianProcess : IDisposable
     /// <summary>Completes when the guardian's process has exited.</summary>
     public Task Exited { get; }
 
-    /// <summary>Waits for the guardian's startup and makes a trial run, so that a failover does not wait for the JIT.</summary>
+    /// <summary>Waits for the guardian's startup and makes a trial run, which checks the environment and warms up the JIT.</summary>
     /// <exception cref="IOException">The guardian does not work.</exception>
     public async Task PrepareAsync(CancellationToken cancellationToken)
     {
@@ -59,8 +64,8 @@ internal sealed class GuardianProcess : IDisposable
 
         _group = OperatingSystem.IsWindows() ? WindowsJob.Create(_process) : new UnixSession(_process.Id);
         var end = Clock.GetTimestamp() + Clock.ToTimestampTicks(StartTimeout);
-        var exit = await RunAsync(GuardianRequest.TrialTerm, () => new Deadlines(end, end), cancellationToken);
-        if (exit.Code == ProgramExit.NotStartedCode || Exited.IsCompleted)
+        var exit = await RunAsync(GuardianRequest.TrialTerm, _ => new Deadlines(end, end), cancellationToken);
+        if (exit.Code != 0 || Exited.IsCompleted)
         {
             throw new IOException($"Its trial process {exit.Description}.");
         }
@@ -68,33 +73,37 @@ internal sealed class GuardianProcess : IDisposable
 
     /// <summary>Runs the program, and returns when its whole group has ended. Only one run may be active.</summary>
     /// <param name="term">The term of the leadership.</param>
-    /// <param name="findDeadlines">Returns the current deadlines. It is called periodically.</param>
+    /// <param name="findDeadlines">Called periodically for the current deadlines, with whether the program is already stopping.</param>
     /// <param name="changed">Causes an immediate call of <paramref name="findDeadlines"/>. It does not cancel the run.</param>
-    public async Task<ProgramExit> RunAsync(long term, Func<Deadlines> findDeadlines, CancellationToken changed)
+    public async Task<ProgramExit> RunAsync(long term, Func<bool, Deadlines> findDeadlines, CancellationToken changed)
     {
         var exit = _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
         Task ended = Task.WhenAny(exit.Task, Exited);
-        (_run, _term) = (_run + 1, term);
-        var timing = _settings.Timing;
-        var interval = timing.RenewalInterval / 2;
+        (_run, _term, _isStopping) = (_run + 1, term, false);
         while (!ended.IsCompleted)
         {
             var wake = changed.IsCancellationRequested ? CancellationToken.None : changed;
-            var deadlines = findDeadlines();
+            var deadlines = findDeadlines(_isStopping);
             Send(new GuardianRequest(_run, term, deadlines));
 
-            // Silence is counted in requests, so that a pause of this process is not blamed on the guardian.
-            var untilOverdue = Clock.GetElapsedTime(Clock.GetTimestamp(), deadlines.KillAt) + (timing.SafetyMargin / 4);
-            if (untilOverdue <= TimeSpan.Zero || Interlocked.Increment(ref _pendingRequests) * interval > timing.Lease)
+            var now = Clock.GetTimestamp();
+            var delay = Deadlines.UpdateDelay(Clock.GetElapsedTime(now, deadlines.StopAt), _timing.RenewalInterval / 2);
+            var untilOverdue = Clock.GetElapsedTime(now, deadlines.KillAt) + (_timing.SafetyMargin / 4);
+
+            // Silence is the sum of the planned delays, so that a pause of this process is not blamed on the guardian.
+            if (untilOverdue <= TimeSpan.Zero || Interlocked.Add(ref _silentTicks, delay.Ticks) > _timing.Lease.Ticks)
             {
                 break;
             }
 
-            await Task.WhenAny(ended, Task.Delay(untilOverdue < interval ? untilOverdue : interval, Clock, wake));
+            await Task.WhenAny(ended, Task.Delay(untilOverdue < delay ? untilOverdue : delay, Clock, wake));
         }
 
         return exit.Task.IsCompleted ? await exit.Task : await KillAsync();
     }
+
+    /// <summary>Sends a signal to the program. Returns false if it is not running.</summary>
+    public bool Forward(int signal) => _term != GuardianRequest.TrialTerm && _group!.Forward(signal);
 
     /// <summary>Closes the guardian's input, which makes it kill any remaining processes and exit.</summary>
     public void Dispose() => _process.StandardInput.BaseStream.Dispose();
@@ -107,6 +116,11 @@ internal sealed class GuardianProcess : IDisposable
         _process.Kill();
         await Exited;
         _group!.Kill();
+
+        // A hidden program is found only by its id, which may not have been read yet.
+        await Task.WhenAny(_drained.Task, Task.Delay(DrainTimeout, Clock));
+        _group.Kill();
+        _group.Track(0);
         return new ProgramExit(ExitCode.Failed, $"was killed, because its guardian process {reason}");
     }
 
@@ -127,21 +141,31 @@ internal sealed class GuardianProcess : IDisposable
         using var responses = new StreamReader(pipe);
         while (responses.ReadLine() is { } line)
         {
-            Interlocked.Exchange(ref _pendingRequests, 0);
+            Interlocked.Exchange(ref _silentTicks, 0);
             _ready.TrySetResult();
             switch (line.Split(' ', 3))
             {
                 case [Guardian.Started, var id] when _term != GuardianRequest.TrialTerm:
+                    _group!.Track(int.Parse(id, CultureInfo.InvariantCulture));
                     _logger.ProgramStarted(_options.Election, _options.Command[0], id, _term);
                     break;
+                case [Guardian.Limited, var first, var rest]:
+                    _logger.EnvironmentLimited($"{first} {rest}");
+                    break;
+                case [Guardian.Stopping]:
+                    _isStopping = true;
+                    break;
                 case [Guardian.Exited, var code, var description]:
-                    _exit!.TrySetResult(new ProgramExit(int.Parse(code, CultureInfo.InvariantCulture), description));
+                    _group!.Track(0);
+                    _exit!.TrySetResult(new(int.Parse(code, CultureInfo.InvariantCulture), description) { WasStopped = _isStopping });
                     break;
             }
         }
+
+        _drained.SetResult();
     }
 
-    private ProcessStartInfo Describe(string[] commandLine)
+    private ProcessStartInfo Describe(string[] commandLine, string member)
     {
         var start = new ProcessStartInfo(commandLine[0], commandLine[1..]) { RedirectStandardInput = true };
         if (OperatingSystem.IsWindows())
@@ -155,7 +179,7 @@ internal sealed class GuardianProcess : IDisposable
         }
 
         start.Environment[ProgramEnvironment.Election] = _options.Election;
-        start.Environment[ProgramEnvironment.Member] = _settings.Self;
+        start.Environment[ProgramEnvironment.Member] = member;
         return start;
     }
 }

@@ -16,6 +16,19 @@ internal abstract class ProcessGroup
     /// <exception cref="System.ComponentModel.Win32Exception">The program cannot be started.</exception>
     public abstract (int Id, Func<ProgramExit> Wait) Start(string[] command);
 
+    /// <summary>Uses a trial process, which was just started, to find what cannot be guaranteed in this environment.</summary>
+    /// <returns>A message for each limitation.</returns>
+    /// <exception cref="System.ComponentModel.Win32Exception">The trial process has failed.</exception>
+    public virtual IEnumerable<string> Examine(int trial) => [];
+
+    /// <summary>Records the program's process id, or 0 after its run.</summary>
+    public virtual void Track(int program)
+    {
+    }
+
+    /// <summary>Sends a signal to the program, but not to its descendants. Returns false if it is not running.</summary>
+    public virtual bool Forward(int signal) => false;
+
     /// <summary>Signals all processes to stop.</summary>
     public abstract void Terminate();
 

@@ -7,6 +7,9 @@ internal sealed record ProgramExit(int Code, string Description)
 {
     public const int NotStartedCode = 127;
 
+    /// <summary>Whether the guardian ended the run because <see cref="Deadlines.StopAt"/> had passed.</summary>
+    public bool WasStopped { get; init; }
+
     public static ProgramExit WithCode(int code) => new(code, $"exited with code {code}");
 
     public static ProgramExit BySignal(int signal) => new(128 + signal, $"was ended by signal {signal}");

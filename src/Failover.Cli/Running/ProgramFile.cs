@@ -18,7 +18,9 @@ internal static class ProgramFile
 
     private static string[] FindFiles(string program)
     {
-        var folders = IsPath(program) ? [""] : (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
+        // On Windows, an entry of PATH may be quoted.
+        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
+        var folders = IsPath(program) ? [""] : (OperatingSystem.IsWindows() ? path.Replace("\"", "") : path).Split(Path.PathSeparator);
         return
         [
             .. folders.SelectMany(folder => Extensions.Select(extension => Path.Combine(folder, program + extension)))
@@ -35,7 +37,7 @@ internal static class ProgramFile
         _ when program.Split(' ') is [var name, _, ..] && FindFiles(name).Length > 0 =>
             "no shell is used, so pass the program and each argument separately, without quotes around them all",
         _ when IsPath(program) => Directory.Exists(program) ? "it is a directory" : "the file does not exist. Check its path",
-        _ when File.Exists(program) => $"it is not in PATH. For the file in the working directory, use ./{program}",
+        _ when FindFiles($"./{program}") is not [] => $"it is not in PATH. For the file in the working directory, use ./{program}",
         _ => "it is not in PATH. Install it, or use its full path",
     };
 }

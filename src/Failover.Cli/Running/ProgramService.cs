@@ -18,29 +18,35 @@ internal sealed class ProgramService(
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
         var held = (HeldLeadership)leadership;
-        var guardian = await guardians.GetAsync(lost);
-        var exit = await guardian.RunAsync(leadership.Term, () => FindDeadlines(held), lost);
-
-        // The program may get SIGTERM before the token is cancelled: from the guardian, or from a service manager that signals everything.
-        if (!held.MayBegin || host.ApplicationStopping.IsCancellationRequested)
+        while (true)
         {
-            logger.ProgramStopped(leadership.Election, leadership.Term, exit.Description);
-            return;
-        }
+            _graceEnd = null;
+            var guardian = await guardians.GetAsync(lost);
+            var exit = await guardian.RunAsync(leadership.Term, isStopping => FindDeadlines(held, isStopping), lost);
 
-        if (settings.Elections[run.Election].ServiceFailureAction == ServiceFailureAction.StopHost)
-        {
-            run.FinalExit = exit;
-        }
+            // SIGTERM may arrive before the token is cancelled: from the guardian, or from a service manager that signals everything.
+            if (!held.MayBegin || host.ApplicationStopping.IsCancellationRequested)
+            {
+                logger.ProgramStopped(leadership.Election, leadership.Term, exit.Description);
+                return;
+            }
 
-        throw new ProgramExitedException(exit);
+            if (!exit.WasStopped)
+            {
+                run.FinalExit = settings.Elections[run.Election].ServiceFailureAction == ServiceFailureAction.StopHost ? exit : null;
+                throw new ProgramExitedException(exit);
+            }
+
+            // A renewal came too late for the guardian, which is not the program's failure.
+            logger.ProgramRestarting(leadership.Election, leadership.Term);
+        }
     }
 
     /// <summary>The first half of the lease's safety margin is for SIGTERM, and the second half for SIGKILL to take effect.</summary>
-    private Deadlines FindDeadlines(HeldLeadership leadership)
+    private Deadlines FindDeadlines(HeldLeadership leadership, bool isStopping)
     {
         var killAt = leadership.TerminateAt;
-        if (!leadership.Token.IsCancellationRequested)
+        if (!isStopping && !leadership.Token.IsCancellationRequested)
         {
             return new Deadlines(killAt - Clock.ToTimestampTicks(settings.Timing.SafetyMargin / 2), killAt);
         }

@@ -16,4 +16,14 @@ internal static partial class RunLog
 
     [LoggerMessage(6003, LogLevel.Error, "{Problem} This member cannot run its program, and retries in {Seconds} s.")]
     public static partial void GuardianNotStarted(this ILogger logger, string problem, double seconds);
+
+    [LoggerMessage(6004, LogLevel.Warning, "{Problem}")]
+    public static partial void EnvironmentLimited(this ILogger logger, string problem);
+
+    [LoggerMessage(6005, LogLevel.Warning,
+        "Election {Election}: the lease was renewed just after the guardian began to stop the program. Restarting it in term {Term}.")]
+    public static partial void ProgramRestarting(this ILogger logger, string election, long term);
+
+    [LoggerMessage(6006, LogLevel.Information, "Forwarded signal {Signal} to the program.")]
+    public static partial void SignalForwarded(this ILogger logger, int signal);
 }

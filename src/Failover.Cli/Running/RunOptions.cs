@@ -26,6 +26,9 @@ internal sealed class RunOptions
     /// <summary>The program's full path, followed by its arguments.</summary>
     public required IReadOnlyList<string> Command { get; init; }
 
+    /// <summary>The command line that starts a guardian.</summary>
+    public IReadOnlyList<string> GuardianCommand { get; init; } = Guardian.CommandLine;
+
     public required TimeSpan Grace { get; init; }
 
     public string? AdvertisedAddress { get; init; }
@@ -46,7 +49,7 @@ internal sealed class RunOptions
         services.AddFailover(options => ApplyTo(options, builder.Configuration.GetSection("Failover")))
             .AddElection(Election)
             .AddLeaderService<ProgramService>(Election);
-        services.AddSingleton(this).AddSingleton<GuardianKeeper>().AddHostedService<HangupHandler>();
+        services.AddSingleton(this).AddSingleton<GuardianKeeper>().AddHostedService<SignalHandlers>();
         services.AddHostedService(provider => provider.GetRequiredService<GuardianKeeper>());
 
         // A member may use 80% of the host's timeout for its handover.

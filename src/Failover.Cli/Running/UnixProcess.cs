@@ -11,14 +11,20 @@ internal static unsafe partial class UnixProcess
     private const short Flags = 0x02 | 0x04 | 0x08;
     private const int Interrupted = 4;
 
+    // WNOHANG and WUNTRACED, and the signal bits of a status. They are also the same on both platforms.
+    private const int NoHang = 1;
+    private const int Untraced = 2;
+    private const int SignalBits = 0x7F;
+
     /// <summary>The space for an opaque C type, in longs. The largest, glibc's <c>posix_spawnattr_t</c>, has 336 bytes.</summary>
     private const int OpaqueSize = 128;
 
-    /// <summary>Starts a program with default signal handling, although .NET ignores SIGPIPE, and with /dev/null as its input.</summary>
+    /// <summary>Starts a program with default signal handling, although .NET ignores SIGPIPE.</summary>
     /// <param name="command">The program's full path, followed by its arguments.</param>
     /// <param name="hidden">A descriptor to close in the new process.</param>
+    /// <param name="input">The descriptor of its standard input, or null for /dev/null.</param>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
-    public static int Spawn(string[] command, int hidden)
+    public static int Spawn(string[] command, int hidden, int? input = null)
     {
         var actions = stackalloc long[OpaqueSize];
         var attributes = stackalloc long[OpaqueSize];
@@ -28,7 +34,7 @@ internal static unsafe partial class UnixProcess
         Check(InitAttributes(attributes));
         try
         {
-            Check(AddOpen(actions, descriptor: 0, "/dev/null", flags: 0, mode: 0));
+            Check(input is { } source ? AddDuplicate(actions, source, 0) : AddOpen(actions, 0, "/dev/null", flags: 0, mode: 0));
             Check(AddClose(actions, hidden));
             Check(SetFlags(attributes, Flags));
             Check(EmptySet(signals));
@@ -46,18 +52,38 @@ internal static unsafe partial class UnixProcess
     }
 
     /// <summary>Blocks until a child process exits.</summary>
-    public static ProgramExit Wait(int id)
+    public static ProgramExit Wait(int id) => WaitFor(id, options: 0) switch
+    {
+        null => new ProgramExit(ExitCode.Failed, "exited with an unknown code"),
+        int status when (status & SignalBits) != 0 => ProgramExit.BySignal(status & SignalBits),
+        int status => ProgramExit.WithCode((status >> 8) & 0xFF),
+    };
+
+    /// <summary>Blocks until a child process has been suspended.</summary>
+    /// <exception cref="Win32Exception">It has ended instead.</exception>
+    public static void WaitUntilStopped(int id)
+    {
+        if ((WaitFor(id, Untraced) & SignalBits) != SignalBits)
+        {
+            throw new Win32Exception("it ended immediately");
+        }
+    }
+
+    /// <summary>Whether a child process has exited. If so, its id is no longer valid.</summary>
+    public static bool HasExited(int id) => WaitPid(id, out _, NoHang) != 0;
+
+    private static int? WaitFor(int id, int options)
     {
         int status;
-        while (WaitPid(id, out status, options: 0) < 0)
+        while (WaitPid(id, out status, options) < 0)
         {
             if (Marshal.GetLastPInvokeError() != Interrupted)
             {
-                return new ProgramExit(ExitCode.Failed, "exited with an unknown code");
+                return null;
             }
         }
 
-        return (status & 0x7F) is var signal and not 0 ? ProgramExit.BySignal(signal) : ProgramExit.WithCode((status >> 8) & 0xFF);
+        return status;
     }
 
     private static void Check(int error)
@@ -76,6 +102,9 @@ internal static unsafe partial class UnixProcess
 
     [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addopen", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int AddOpen(void* actions, int descriptor, string path, int flags, int mode);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_adddup2")]
+    private static partial int AddDuplicate(void* actions, int source, int target);
 
     [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addclose")]
     private static partial int AddClose(void* actions, int descriptor);

@@ -7,15 +7,19 @@ using Microsoft.Win32.SafeHandles;
 namespace Failover.Cli.Running;
 
 /// <summary>
-/// The processes in a guardian's job object, except the guardian. Only the wrapper has a handle to the job, so Windows ends all of them
+/// The processes in a guardian's job object, except the guardian. Only the wrapper keeps a handle to the job, so Windows ends all of them
 /// when the wrapper dies.
 /// </summary>
+/// <param name="owned">The wrapper's handle, or null in the guardian, which opens the job by name for each query.</param>
+/// <param name="guardian">The guardian's process id.</param>
 [SupportedOSPlatform("windows")]
-internal sealed partial class WindowsJob(SafeHandle job, int guardian) : ProcessGroup
+internal sealed partial class WindowsJob(SafeHandle? owned, int guardian) : ProcessGroup
 {
     private const int BasicProcessIdList = 3;
     private const int ExtendedLimitInformation = 9;
     private const int KillOnJobClose = 0x2000;
+    private const int QueryAccess = 4;
+    private const int AlreadyExists = 183;
     private const int MoreData = 234;
     private const int CtrlBreak = 1;
     private const int TerminateAccess = 1;
@@ -31,16 +35,16 @@ internal sealed partial class WindowsJob(SafeHandle job, int guardian) : Process
         // JOBOBJECT_EXTENDED_LIMIT_INFORMATION, whose LimitFlags follow two 64-bit times.
         var limits = new int[(Environment.Is64BitProcess ? 144 : 112) / sizeof(int)];
         limits[4] = KillOnJobClose;
-        var job = CreateJobObjectW(attributes: 0, name: 0);
+        var job = CreateJobObjectW(attributes: 0, NameOf(guardian.Id));
         return !job.IsInvalid
+            && Marshal.GetLastPInvokeError() != AlreadyExists
             && SetInformationJobObject(job, ExtendedLimitInformation, limits, limits.Length * sizeof(int))
             && AssignProcessToJobObject(job, guardian.SafeHandle)
                 ? new WindowsJob(job, guardian.Id)
                 : throw new Win32Exception();
     }
 
-    /// <summary>In a query, a null handle stands for the job of the calling process.</summary>
-    public static WindowsJob OfThisProcess() => new(new SafeWaitHandle(0, ownsHandle: false), Environment.ProcessId);
+    public static WindowsJob OfThisProcess() => new(owned: null, Environment.ProcessId);
 
     public override (int Id, Func<ProgramExit> Wait) Start(string[] command)
     {
@@ -73,8 +77,13 @@ internal sealed partial class WindowsJob(SafeHandle job, int guardian) : Process
         return ids.Length > 0;
     }
 
+    private static string NameOf(int guardian) => $"Failover.Guardian.{guardian}";
+
     private int[] FindProcesses()
     {
+        using var opened = owned is null ? OpenJobObjectW(QueryAccess, inherit: false, NameOf(guardian)) : null;
+        var job = (owned ?? opened) is { IsInvalid: false } handle ? handle : throw new Win32Exception();
+
         // JOBOBJECT_BASIC_PROCESS_ID_LIST: two 32-bit counts, followed by pointer-sized ids.
         var header = 2 * sizeof(int) / nint.Size;
         var list = new nint[header + MaxIds];
@@ -84,8 +93,11 @@ internal sealed partial class WindowsJob(SafeHandle job, int guardian) : Process
                 : throw new Win32Exception();
     }
 
-    [LibraryImport("kernel32", SetLastError = true)]
-    private static partial SafeWaitHandle CreateJobObjectW(nint attributes, nint name);
+    [LibraryImport("kernel32", SetLastError = true, StringMarshalling = StringMarshalling.Utf16)]
+    private static partial SafeWaitHandle CreateJobObjectW(nint attributes, string name);
+
+    [LibraryImport("kernel32", SetLastError = true, StringMarshalling = StringMarshalling.Utf16)]
+    private static partial SafeWaitHandle OpenJobObjectW(int access, [MarshalAs(UnmanagedType.Bool)] bool inherit, string name);
 
     [LibraryImport("kernel32", SetLastError = true)]
     [return: MarshalAs(UnmanagedType.Bool)]

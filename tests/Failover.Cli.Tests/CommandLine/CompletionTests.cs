@@ -41,7 +41,7 @@ public sealed class CompletionTests
     [Fact]
     public async Task Bash_completes_with_its_script()
     {
-        Assert.SkipUnless(File.Exists("/bin/bash"), "there is no bash here");
+        ToolProcess.SkipWithoutBash();
         var tool = new Tool();
         await tool.RunAsync("completion", "bash");
 

@@ -51,16 +51,15 @@ public sealed class ContextTests : IDisposable
     [Fact]
     public async Task Only_its_owner_can_read_the_file()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            Assert.Skip("the directory's permissions count there");
-            return;
-        }
-
         await New().RunAsync("context", "add", "prod", "--server", "localhost:8080", "--token", "secret");
 
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(FilePath));
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(Path.GetDirectoryName(FilePath)!));
+        Output.PrivateFileTests.AssertPrivate(FilePath);
+        if (!OperatingSystem.IsWindows())
+        {
+            Assert.Equal(
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(Path.GetDirectoryName(FilePath)!));
+        }
+
         Assert.Equal([FilePath], Directory.GetFiles(Path.GetDirectoryName(FilePath)!));
     }
 

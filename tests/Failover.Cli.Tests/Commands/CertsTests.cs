@@ -24,10 +24,7 @@ public sealed class CertsTests : IDisposable
             using var certificate = Load(name);
             Assert.True(IsVouchedFor(certificate));
             Assert.Contains($"failover://shop/{name}", certificate.Extensions["2.5.29.17"]!.Format(multiLine: false), StringComparison.Ordinal);
-            if (!OperatingSystem.IsWindows())
-            {
-                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_folder.PathOf($"{name}.key")));
-            }
+            Output.PrivateFileTests.AssertPrivate(_folder.PathOf($"{name}.key"));
         }
     }
 

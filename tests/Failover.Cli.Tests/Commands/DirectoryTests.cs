@@ -64,13 +64,17 @@ public sealed class DirectoryTests : IDisposable
     [InlineData("DOTNET_SYSTEM_IO_DISABLEFILELOCKING", "1", "DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns locks off")]
     public async Task An_environment_error_is_reported_without_declaring_the_directory_unusable(string variable, string value, string fix)
     {
-        var (exitCode, output) = await ToolProcess.RunAsync(
-            $"cd '{_root.FullName}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
+        Requires.Unix("TMPDIR and advisory file locks");
+        foreach (var command in new string[][] { ["doctor", First], ["recover", First, "--reason", "fire", "--yes"] })
+        {
+            var (exitCode, output) = await ToolProcess.RunAsync(command, (variable, value));
 
-        Assert.Equal(1, exitCode);
-        Assert.Equal(2, output.Split('\n').Count(line => line.Contains(fix, StringComparison.Ordinal)));
-        Assert.DoesNotContain("This directory is unusable", output, StringComparison.Ordinal);
-        Assert.DoesNotContain("members replace", output, StringComparison.Ordinal);
+            Assert.Equal(1, exitCode);
+            Assert.Single(output.Split('\n'), line => line.Contains(fix, StringComparison.Ordinal));
+            Assert.DoesNotContain("This directory is unusable", output, StringComparison.Ordinal);
+            Assert.DoesNotContain("members replace", output, StringComparison.Ordinal);
+        }
+
         Assert.False(File.Exists(Order));
     }
 
@@ -79,7 +83,7 @@ public sealed class DirectoryTests : IDisposable
     [InlineData("n1/raft")]
     public async Task A_link_is_followed_or_named_as_the_obstacle(string linked)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "creating a link needs a privilege");
+        Requires.SymbolicLinks();
         var (link, target) = (_root.PathOf(linked), _root.PathOf("private"));
         Directory.Move(link, target);
         Directory.CreateSymbolicLink(link, target);

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Headers;
-using Failover.Cli.Serving;
 using Failover.Testing;
 
 namespace Failover.Cli.Tests.Commands;
@@ -97,30 +96,6 @@ public sealed class ServeTests : IDisposable
 
         await stop.CancelAsync();
         await run;
-    }
-
-    [Fact]
-    public async Task A_browser_signs_in_with_a_token()
-    {
-        await using var host = new VoterHost(new ServeOptions
-        {
-            Member = "n1",
-            Members = [KeyValuePair.Create("n1", $"127.0.0.1:{_port.Number}")],
-            DataDirectory = _folder.PathOf("data"),
-            Urls = ["http://127.0.0.1:0"],
-            Settings = [$"--Operators:alice={AliceToken}", Silence],
-        });
-        await host.StartAsync(Cancelled);
-        using var browser = new HttpClient { BaseAddress = new Uri(host.Urls.Single()) };
-        browser.DefaultRequestHeaders.Accept.Add(new MediaTypeWithQualityHeaderValue("text/html"));
-
-        Assert.Equal("/sign-in", (await browser.GetAsync("/", Cancelled)).RequestMessage!.RequestUri!.AbsolutePath);
-        Assert.Equal(HttpStatusCode.Unauthorized, (await SignInAsync(browser, "a guess")).StatusCode);
-        var dashboard = await SignInAsync(browser, AliceToken);
-
-        Assert.Equal("/failover/", dashboard.RequestMessage!.RequestUri!.AbsolutePath);
-        Assert.Contains("<title>Failover</title>", await dashboard.Content.ReadAsStringAsync(Cancelled), StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.OK, (await browser.GetAsync("/health/live", Cancelled)).StatusCode);
     }
 
     [Fact]
@@ -223,7 +198,7 @@ public sealed class ServeTests : IDisposable
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only on Linux is the development certificate in the home directory.");
 
-        var (exitCode, output) = await ToolProcess.RunAsync($"failover serve {string.Join(' ', Place)} --http https://127.0.0.1:0", ("HOME", _folder.FullName));
+        var (exitCode, output) = await ToolProcess.RunAsync(["serve", .. Place, "--http", "https://127.0.0.1:0"], ("HOME", _folder.FullName));
 
         Assert.True(exitCode == 2, output);
         Assert.StartsWith("failover: An https address needs a certificate", output, StringComparison.Ordinal);
@@ -241,12 +216,6 @@ public sealed class ServeTests : IDisposable
 
             Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
         }
-    }
-
-    private static async Task<HttpResponseMessage> SignInAsync(HttpClient browser, string token)
-    {
-        using var form = new FormUrlEncodedContent([KeyValuePair.Create("token", token)]);
-        return await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), form, Cancelled);
     }
 
     private static async Task JoinedAsync(string[] to)

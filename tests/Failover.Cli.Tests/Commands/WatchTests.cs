@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
 
@@ -168,23 +167,17 @@ public sealed class WatchTests
     [Fact]
     public async Task It_ends_when_the_pipe_is_closed()
     {
-        Assert.SkipUnless(File.Exists("/bin/bash"), "there is no bash here");
         var cluster = new FakeCluster(records: 3);
         await using var member = await FakeMember.StartAsync(cluster);
-        var tool = Path.Combine(AppContext.BaseDirectory, "Failover.Cli.dll");
-        var dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-        var start = new ProcessStartInfo("/bin/bash", ["--norc", "-c", $"'{dotnet}' exec '{tool}' watch -o json --server {member.Url} | head -n 1"])
-        {
-            RedirectStandardOutput = true,
-        };
-        using var pipeline = Process.Start(start)!;
-        var printed = pipeline.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+        using var pipeline = ToolProcess.Start([.. ToolProcess.Cli, "watch", "-o", "json", "--server", member.Url]);
         await NextAsync(member);
 
-        // The second event is the first without a reader.
         var ended = pipeline.WaitForExitAsync(TestContext.Current.CancellationToken);
         try
         {
+            await member.Events.SendAsync(cluster.Append("first"));
+            Assert.StartsWith("{", await pipeline.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken).SoonAsync(), StringComparison.Ordinal);
+            pipeline.StandardOutput.Close();
             for (var sent = 0; sent < 3_000 && !ended.IsCompleted; sent++)
             {
                 await member.Events.SendAsync(cluster.Append("more"));
@@ -197,8 +190,6 @@ public sealed class WatchTests
         {
             pipeline.Kill(entireProcessTree: true);
         }
-
-        Assert.Single((await printed).Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }
 
     private static async Task<string?> NextAsync(FakeMember member) =>

@@ -12,7 +12,7 @@ public sealed class ProxyTests
         await using var proxy = await FakeMember.StartAsync();
         await using var member = await FakeMember.StartAsync();
 
-        var (exitCode, output) = await ToolProcess.RunAsync("failover status", ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", member.Url));
+        var (exitCode, output) = await ToolProcess.RunAsync(["status"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", member.Url));
 
         Assert.True(exitCode == 0, output);
         Assert.NotEmpty(member.Received);
@@ -29,7 +29,7 @@ public sealed class ProxyTests
 
         // The only connection goes to this test's proxy, and no name is resolved.
         var (exitCode, output) = await ToolProcess.RunAsync(
-            "failover status --timeout 8s", ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
+            ["status", "--timeout", "8s"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
 
         Assert.True(exitCode == expected, output);
         Assert.Contains($"from the proxy {proxy.Url}", output, StringComparison.Ordinal);

@@ -1,5 +1,4 @@
-using System.Net;
-using System.Net.Sockets;
+using Failover.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Cli.Tests.Http;
@@ -188,11 +187,10 @@ public sealed class ServerChoiceTests
     }
 
     /// <summary>A reserved port that refuses connections.</summary>
-    private static Socket Refusing(out string url)
+    private static ReservedPort Refusing(out string url)
     {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        url = $"http://127.0.0.1:{((IPEndPoint)socket.LocalEndPoint!).Port}";
-        return socket;
+        var port = new ReservedPort();
+        url = $"http://127.0.0.1:{port.Number}";
+        return port;
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Failover.Cli.Output;
 
 namespace Failover.Cli.Tests.Output;
@@ -14,12 +15,27 @@ public sealed class PipeTests
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
 
         // The reader has closed the pipe before anything is written.
-        var (exitCode, output) = await ToolProcess.RunAsync(
-            $"failover {arguments} 2>/dev/null > >(exec 0<&-); echo $?", ("FAILOVER_SERVERS", member.Url));
+        using var tool = ToolProcess.Start([.. ToolProcess.Cli, .. arguments.Split(' ')], directory: null, ("FAILOVER_SERVERS", member.Url));
+        tool.StandardOutput.Close();
+        await tool.WaitForExitAsync(TestContext.Current.CancellationToken).SoonAsync();
 
-        Assert.Equal(0, exitCode);
-        Assert.Equal($"{expected}\n", output);
+        Assert.Equal(expected, tool.ExitCode);
     }
+
+    /// <summary>
+    /// EPIPE is 32 in Linux's errno-base.h and XNU's bsd/sys/errno.h. Windows' System Error Codes list ERROR_BROKEN_PIPE as 109,
+    /// ERROR_NO_DATA as 232, ERROR_PIPE_NOT_CONNECTED as 233 and ERROR_SHARING_VIOLATION as 32.
+    /// </summary>
+    [Theory]
+    [InlineData("LINUX", 32u, true)]
+    [InlineData("OSX", 32u, true)]
+    [InlineData("OSX", 28u, false)]
+    [InlineData("WINDOWS", 0x8007_0000 + 109, true)]
+    [InlineData("WINDOWS", 0x8007_0000 + 232, true)]
+    [InlineData("WINDOWS", 0x8007_0000 + 233, true)]
+    [InlineData("WINDOWS", 0x8007_0000 + 32, false)]
+    public void A_closed_pipe_is_recognized_by_the_platforms_error(string platform, uint result, bool isClosed) =>
+        Assert.Equal(isClosed, PipedOutput.IsBrokenPipe(unchecked((int)result), OSPlatform.Create(platform)));
 
     [Fact]
     public void Output_is_written_in_one_piece()
@@ -36,7 +52,7 @@ public sealed class PipeTests
         Assert.Equal(0, pipe.Writes);
         Assert.True(output.TryFlush());
         Assert.Equal(1, pipe.Writes);
-        Assert.Equal(10_000 * 34, pipe.Length);
+        Assert.Equal(10_000 * (33 + Environment.NewLine.Length), pipe.Length);
     }
 
     private sealed class CountingStream : MemoryStream

@@ -43,6 +43,20 @@ public sealed class RunChaosTests : IAsyncDisposable
         _cluster.AssertNoOverlap();
     }
 
+    [Fact]
+    public async Task The_whole_program_ends_if_the_wrapper_and_the_guardian_die_together()
+    {
+        var run = await _cluster.StartAsync(["alpha"], RunCluster.LongLease);
+
+        // Frozen first, so that neither can react to the other's death.
+        int[] both = [_cluster[run.Member].Id, run.Guardian];
+        Array.ForEach(both, id => Signals.Send(id, Signals.Stop));
+        Array.ForEach(both, id => Signals.Send(id, Signals.Kill));
+
+        await _cluster.WaitUntilIdleAsync();
+        Assert.DoesNotContain($"finished {run.Term}", _cluster.Journal);
+    }
+
     [MoreFact]
     public async Task A_killed_wrapper_is_replaced_only_after_its_lease_even_if_its_guardian_is_slow()
     {

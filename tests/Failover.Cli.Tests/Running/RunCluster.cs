@@ -50,11 +50,14 @@ internal sealed class RunCluster : IAsyncDisposable
     private readonly ConcurrentQueue<string> _log = new();
     private readonly List<Process> _processes = [];
     private readonly Dictionary<string, Process> _wrappers = [];
+    private readonly string[] _program;
     private Task _voter = Task.CompletedTask;
 
-    public RunCluster()
+    /// <param name="program">A program that records its work as the script does, or null for the script.</param>
+    public RunCluster(string[]? program = null)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "The test program needs flock and timeout.");
+        Assert.SkipUnless(program is not null || OperatingSystem.IsLinux(), "The test program needs flock and timeout.");
+        _program = program ?? ["sh", "work.sh"];
         File.WriteAllText(_folder.PathOf("work.sh"), Script);
         Proxy = new PartitionProxy(_port.Number);
     }
@@ -66,7 +69,14 @@ internal sealed class RunCluster : IAsyncDisposable
     public string Url => $"http://127.0.0.1:{_http.Number}";
 
     /// <summary>What the programs have recorded, in order, without a line that is still being written.</summary>
-    public string[] Journal => File.ReadAllText(_folder.PathOf("journal")).Split('\n')[..^1];
+    public string[] Journal
+    {
+        get
+        {
+            using var reader = new StreamReader(File.Open(_folder.PathOf("journal"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+            return reader.ReadToEnd().Split('\n')[..^1];
+        }
+    }
 
     public Process this[string member] => _wrappers[member];
 
@@ -94,19 +104,19 @@ internal sealed class RunCluster : IAsyncDisposable
     {
         string[] settings = ["--Failover:Quarantine:AfterServiceFailure=00:00:00", "--Failover:WarmUp=false"];
         var wrapper = _wrappers[member] = StartDotNet(
-            "Failover.Cli.dll", ["run", Election, "--member", member, .. settings, .. options, "--", "sh", "work.sh"], OnOutput);
+            "Failover.Cli.dll", ["run", Election, "--member", member, .. settings, .. options, "--", .. _program], OnOutput);
         wrapper.ErrorDataReceived += (_, error) => _log.Enqueue($"{member}: {error.Data}");
         wrapper.BeginErrorReadLine();
     }
 
     /// <summary>Starts the test program without a wrapper.</summary>
-    public Process StartProgram() => StartProcess(["FAILOVER_TERM=0", "FAILOVER_MEMBER=none", "sh", "work.sh"], OnOutput);
+    public Process StartProgram() => StartProcess(["env", "FAILOVER_TERM=0", "FAILOVER_MEMBER=none", .. _program], OnOutput);
 
     /// <summary>Starts a .NET program. Signals are reset, because the tests may run in the background or under nohup.</summary>
     public Process StartDotNet(string assembly, string[] arguments, Action<string> onLine)
     {
-        var dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-        return StartProcess(["--default-signal", dotnet, Path.Combine(AppContext.BaseDirectory, assembly), .. arguments], onLine);
+        string[] reset = OperatingSystem.IsLinux() ? ["env", "--default-signal"] : [];
+        return StartProcess([.. reset, .. ToolProcess.CommandOf(assembly), .. arguments], onLine);
     }
 
     public Task<ProgramRun> NextRunAsync() => _runs.Reader.ReadAsync().AsTask().WaitAsync(HangTimeout);
@@ -169,6 +179,7 @@ internal sealed class RunCluster : IAsyncDisposable
         foreach (var process in _processes)
         {
             process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync().WaitAsync(HangTimeout);
             process.Dispose();
         }
 
@@ -188,15 +199,13 @@ internal sealed class RunCluster : IAsyncDisposable
         }
     }
 
-    private Process StartProcess(string[] arguments, Action<string> onLine)
+    private Process StartProcess(string[] command, Action<string> onLine)
     {
-        var process = Process.Start(new ProcessStartInfo("env", arguments)
-        {
-            WorkingDirectory = _folder.FullName,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["Logging__Console__FormatterName"] = "simple", ["Logging__Console__FormatterOptions__SingleLine"] = "true" },
-        })!;
+        var process = ToolProcess.Start(
+            command,
+            _folder.FullName,
+            ("Logging__Console__FormatterName", "simple"),
+            ("Logging__Console__FormatterOptions__SingleLine", "true"));
         _processes.Add(process);
         process.OutputDataReceived += (_, output) => onLine(output.Data ?? "");
         process.BeginOutputReadLine();

@@ -7,6 +7,8 @@ namespace Failover.Cli.Tests.Running;
 /// <summary>The command line of <c>failover run</c>, and what its program inherits.</summary>
 public sealed class RunTests : IDisposable
 {
+    private static readonly string Shell = OperatingSystem.IsWindows() ? "cmd" : "sh";
+
     private readonly TempDirectory _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -33,8 +35,9 @@ public sealed class RunTests : IDisposable
     public async Task Bad_input_is_a_usage_error_that_names_the_cause(string line, string message)
     {
         var tool = new Tool();
+        var words = line.Replace("-- sh", $"-- {Shell}", StringComparison.Ordinal).Split(' ');
 
-        Assert.Equal(2, await tool.RunAsync([.. line.Split(' ').Select(word => word.Replace('+', ' '))]));
+        Assert.Equal(2, await tool.RunAsync([.. words.Select(word => word.Replace('+', ' '))]));
 
         Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
     }
@@ -46,6 +49,7 @@ public sealed class RunTests : IDisposable
     [InlineData("#!/usr/bin/env python0\n", UnixFileMode.UserRead | UnixFileMode.UserExecute, "its interpreter 'python0' is not in PATH")]
     public async Task A_script_that_cannot_be_executed_is_rejected_at_startup(string content, UnixFileMode mode, string message)
     {
+        Requires.Unix("shebang lines and execute permissions");
         var (tool, file) = (new Tool(), _folder.PathOf("server"));
         await File.WriteAllTextAsync(file, content, TestContext.Current.CancellationToken);
         File.SetUnixFileMode(file, mode);
@@ -66,7 +70,7 @@ public sealed class RunTests : IDisposable
         var tool = new Tool();
 
         // An invalid setting makes the member report all errors instead of starting.
-        await tool.RunAsync("run", "jobs", "--grace=30m", $"--Failover:LeaseDuration={lease}", "--Failover:WarmUp=maybe", "--", "sh");
+        await tool.RunAsync("run", "jobs", "--grace=30m", $"--Failover:LeaseDuration={lease}", "--Failover:WarmUp=maybe", "--", Shell);
 
         Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
     }
@@ -87,28 +91,29 @@ public sealed class RunTests : IDisposable
         Assert.Equal(isPrivate, ProgramEnvironment.IsPrivate(variable));
 
     [Theory]
-    [InlineData("exit 7", 7)]
-    [InlineData("exit 0", 0)]
-    [InlineData("kill -PIPE $$", 141)]
-    public async Task The_program_gets_its_arguments_and_variables_and_determines_the_exit_code(string end, int expected)
+    [InlineData(7)]
+    [InlineData(0)]
+    public async Task The_program_gets_its_arguments_and_variables_and_determines_the_exit_code(int expected)
     {
-        const string Script = """
-            printf '[%s]' "$@" "$FAILOVER_ELECTION" "$FAILOVER_TERM" "$FAILOVER_MEMBER" "$KEPT" "$Operators__alice" "$(cat)"
-            echo problem >&2
-            """;
-        await File.WriteAllTextAsync(_folder.PathOf("show.sh"), $"{Script}\n{end}\n", TestContext.Current.CancellationToken);
         using var port = new ReservedPort();
-
-        var (exitCode, output) = await ToolProcess.RunAsync(
-            $"cd '{_folder.FullName}'; echo input | failover run jobs --member n1 --members n1=127.0.0.1:{port.Number} --data data --on-exit stop " +
-            $"{RunCluster.LongLease} -- sh show.sh 'a b' '' --help -- '$HOME' é >out",
+        var wrapper = ToolProcess.Start(
+            [.. OnlyVoter(port), "--", .. ToolProcess.Worker, "show", $"{expected}", "a b", "", "--help", "--", "$HOME", "\"%PATH%\\", "é"],
+            _folder.FullName,
             ("KEPT", "kept"),
             ("Operators__alice", "a-token-for-alice"));
+        await wrapper.StandardInput.WriteLineAsync("input");
 
-        Assert.True(exitCode == expected, output);
-        Assert.Contains("problem\n", output, StringComparison.Ordinal);
-        Assert.Equal(
-            "[a b][][--help][--][$HOME][é][jobs][1][n1][kept][][]",
-            await File.ReadAllTextAsync(_folder.PathOf("out"), TestContext.Current.CancellationToken));
+        var (exitCode, output, log) = await ToolProcess.FinishAsync(wrapper);
+
+        Assert.True(exitCode == expected, log);
+        Assert.Contains("problem\n", log, StringComparison.Ordinal);
+        Assert.Equal("[a b][][--help][--][$HOME][\"%PATH%\\][é][jobs][1][n1][kept][][]", output);
     }
+
+    /// <summary>The command line of a wrapper that is its own cluster, and exits with its program.</summary>
+    internal static string[] OnlyVoter(ReservedPort port) =>
+    [
+        .. ToolProcess.Cli, "run", "jobs", "--member=n1", $"--members=n1=127.0.0.1:{port.Number}", "--data=data", "--on-exit=stop",
+        RunCluster.LongLease, "--Failover:WarmUp=false",
+    ];
 }

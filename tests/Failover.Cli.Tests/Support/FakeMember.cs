@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Serialization.Metadata;
+using Failover.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -15,17 +15,15 @@ namespace Failover.Cli.Tests.Support;
 /// <summary>A web server that answers as a member would, and remembers what it was asked.</summary>
 internal sealed class FakeMember : IAsyncDisposable
 {
-    /// <summary>
-    /// Is bound and does not listen, so that nobody else gets the port when this member is dead: another test's member would answer for it.
-    /// </summary>
-    private readonly Socket _port;
+    /// <summary>Stays reserved after a kill, so that another test's member does not respond instead.</summary>
+    private readonly ReservedPort _port;
     private readonly WebApplication _app;
     private readonly ConcurrentQueue<ReceivedRequest> _received = new();
     private readonly ConcurrentDictionary<string, ConcurrentQueue<RequestDelegate>> _once = new();
     private readonly ConcurrentDictionary<string, RequestDelegate> _always = new();
     private readonly string _prefix;
 
-    private FakeMember(Socket port, WebApplication app, string prefix)
+    private FakeMember(ReservedPort port, WebApplication app, string prefix)
     {
         _port = port;
         _app = app;
@@ -46,9 +44,8 @@ internal sealed class FakeMember : IAsyncDisposable
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        var port = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        port.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen((IPEndPoint)port.LocalEndPoint!, listen => Secure(listen, certificate, clientCertificates)));
+        var port = new ReservedPort();
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port.Number, listen => Secure(listen, certificate, clientCertificates)));
         var app = builder.Build();
         var member = new FakeMember(port, app, prefix);
         app.Run(member.HandleAsync);

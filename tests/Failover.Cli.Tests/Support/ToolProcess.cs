@@ -1,20 +1,40 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Text;
 
 namespace Failover.Cli.Tests.Support;
 
-/// <summary>The tool as a process of its own, in a line of bash: with pipes and variables as a user has them.</summary>
+/// <summary>The CLI as a separate process, with pipes and variables as a user has them.</summary>
 internal static class ToolProcess
 {
-    private static readonly string Tool = Path.Combine(AppContext.BaseDirectory, "Failover.Cli.dll");
+    /// <summary>The host that runs this process's runtime.</summary>
+    public static string DotNet { get; } = Path.GetFullPath(
+        Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
 
-    /// <summary>Runs a line in which <c>failover</c> is the tool. Returns its exit code, and what it printed and complained of.</summary>
-    public static async Task<(int ExitCode, string Output)> RunAsync(string line, params (string Name, string Value)[] variables)
+    /// <summary>The command line that starts the CLI.</summary>
+    public static string[] Cli { get; } = CommandOf("Failover.Cli.dll");
+
+    /// <summary>The command line that starts the portable program for <c>failover run</c>.</summary>
+    public static string[] Worker { get; } = [.. CommandOf("Failover.HostChild.dll"), "worker"];
+
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    public static string[] CommandOf(string assembly) => [DotNet, Path.Combine(AppContext.BaseDirectory, assembly)];
+
+    public static void SkipWithoutBash() =>
+        Assert.SkipUnless(!OperatingSystem.IsWindows() && File.Exists("/bin/bash"), "The test is about Unix shells, and needs bash.");
+
+    /// <summary>Starts a command with redirected streams, and without this machine's proxy settings.</summary>
+    public static Process Start(string[] command, string? directory = null, params (string Name, string Value)[] variables)
     {
-        Assert.SkipUnless(File.Exists("/bin/bash"), "there is no bash here");
-        var dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-        var start = new ProcessStartInfo("/bin/bash", ["--norc", "-c", $"failover() {{ '{dotnet}' exec '{Tool}' \"$@\"; }}; exec 2>&1; {line}"])
+        var start = new ProcessStartInfo(command[0], command[1..])
         {
+            WorkingDirectory = directory,
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
         };
         foreach (var name in start.Environment.Keys.Where(name => name.EndsWith("_proxy", StringComparison.OrdinalIgnoreCase)).ToArray())
         {
@@ -26,9 +46,30 @@ internal static class ToolProcess
             start.Environment[name] = value;
         }
 
-        using var process = Process.Start(start)!;
-        var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return (process.ExitCode, output);
+        return Process.Start(start)!;
+    }
+
+    /// <summary>Runs the CLI. Returns its exit code, and its standard output followed by its standard error.</summary>
+    public static async Task<(int ExitCode, string Output)> RunAsync(string[] arguments, params (string Name, string Value)[] variables)
+    {
+        var (exitCode, output, error) = await FinishAsync(Start([.. Cli, .. arguments], directory: null, variables));
+        return (exitCode, output + error);
+    }
+
+    /// <summary>Waits for a process from <see cref="Start"/>, and disposes of it. It is killed if it hangs.</summary>
+    public static async Task<(int ExitCode, string Output, string Error)> FinishAsync(Process process)
+    {
+        try
+        {
+            var streams = await Task.WhenAll(
+                process.StandardOutput.ReadToEndAsync(Cancelled), process.StandardError.ReadToEndAsync(Cancelled)).SoonAsync();
+            await process.WaitForExitAsync(Cancelled).SoonAsync();
+            return (process.ExitCode, streams[0], streams[1]);
+        }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+            process.Dispose();
+        }
     }
 }

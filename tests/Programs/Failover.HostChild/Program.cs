@@ -6,7 +6,12 @@ using Microsoft.Extensions.Hosting;
 if (args is ["echo"])
 {
     await EchoHost.RunAsync();
-    return;
+    return 0;
+}
+
+if (args is ["worker", .. var rest])
+{
+    return await Worker.RunAsync(rest);
 }
 
 // A small application for the tests to signal and to starve. Its arguments are settings, such as --Failover:DataDirectory=PATH.
@@ -15,3 +20,4 @@ builder.Services.AddFailover(builder.Configuration)
     .AddElection("jobs", election => election.StuckServiceAction = StuckServiceAction.TerminateProcess)
     .AddLeaderService<StuckService>("jobs");
 await builder.Build().RunAsync();
+return Environment.ExitCode;

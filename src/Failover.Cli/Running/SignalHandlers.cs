@@ -1,0 +1,26 @@
+using System.Runtime.InteropServices;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Cli.Running;
+
+/// <summary>
+/// Makes SIGHUP, which a closing terminal sends, stop the host as gracefully as SIGTERM does, and forwards the user-defined signals.
+/// </summary>
+internal sealed class SignalHandlers(IHostApplicationLifetime lifetime, GuardianKeeper guardians) : IHostedService, IDisposable
+{
+    private readonly PosixSignalRegistration[] _registrations =
+    [
+        PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
+        {
+            signal.Cancel = true;
+            lifetime.StopApplication();
+        }),
+        .. UnixSignals.HandleForwarded(guardians.Forward),
+    ];
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public void Dispose() => Array.ForEach(_registrations, registration => registration.Dispose());
+}

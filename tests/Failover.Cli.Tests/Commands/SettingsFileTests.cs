@@ -1,0 +1,94 @@
+using System.Net;
+using System.Net.Sockets;
+using Failover.Testing;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>A settings file that was written for the program of <c>failover run</c>.</summary>
+public sealed class SettingsFileTests : IDisposable
+{
+    private readonly TempDirectory _folder = new();
+    private readonly ReservedPort _port = new();
+
+    private string SettingsFile => _folder.PathOf("appsettings.json");
+
+    private string[] Run =>
+    [
+        "run", "jobs", "--settings", SettingsFile, "--member=n1", $"--members=n1=127.0.0.1:{_port.Number}", "--data", _folder.PathOf("data"),
+        "--Logging:LogLevel:Default=None", "--Failover:WarmUp=false",
+    ];
+
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _port.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task The_http_option_overrides_Kestrels_endpoints_and_other_sections_still_apply()
+    {
+        using var program = new TcpListener(IPAddress.Loopback, 0);
+        program.Start();
+        await File.WriteAllTextAsync(
+            SettingsFile,
+            $$"""
+            {
+              "Kestrel": {
+                "Endpoints": { "Web": { "Url": "https://{{program.LocalEndpoint}}" } },
+                "EndpointDefaults": { "Protocols": "Http2" },
+                "Certificates": { "Default": { "Path": "missing.pfx" } }
+              },
+              "Metrics": { "AllowAnonymous": true }
+            }
+            """,
+            Cancelled);
+        using var wrapper = ToolProcess.Start([.. ToolProcess.Cli, .. Run, "--http=http://127.0.0.1:0", "--", .. ToolProcess.Worker, "idle"]);
+        try
+        {
+            var line = await wrapper.StandardError.ReadLineAsync(Cancelled).SoonAsync();
+            while (line?.Contains("no operator is configured", StringComparison.Ordinal) == true)
+            {
+                line = await wrapper.StandardError.ReadLineAsync(Cancelled).SoonAsync();
+            }
+
+            Assert.StartsWith("Dashboard: http://127.0.0.1:", line, StringComparison.Ordinal);
+            using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+            using var metrics = await client.GetAsync(new Uri(new Uri(line!.Split(' ')[1]), "/metrics"), Cancelled);
+            Assert.Equal(HttpStatusCode.OK, metrics.StatusCode);
+        }
+        finally
+        {
+            wrapper.Kill(entireProcessTree: true);
+            await wrapper.WaitForExitAsync(Cancelled);
+        }
+    }
+
+    [Theory]
+    [InlineData("""{ "Operators": "all" }""", "Operators is")]
+    [InlineData("""{ "Viewers": { "Count": 3 } }""", "Viewers:Count is")]
+    [InlineData("""{ "Logging": { "LogLevel": { "Shop": "Verbose" } } }""", "Logging:LogLevel:Shop is")]
+    [InlineData("""{ "Failover": { "Retries": 3 } }""", "Failover:Retries is")]
+    [InlineData("""{ "Metrics": { "AllowAnonymous": "local" } }""", "Metrics:AllowAnonymous is")]
+    public async Task An_error_names_the_file_that_caused_it(string content, string subject)
+    {
+        await File.WriteAllTextAsync(SettingsFile, content, Cancelled);
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync([.. Run, "--", ToolProcess.DotNet]));
+
+        Assert.Contains($"{subject} set in {SettingsFile}", Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_file_is_not_blamed_for_a_value_that_the_command_line_overrides()
+    {
+        await File.WriteAllTextAsync(SettingsFile, """{ "Metrics": { "AllowAnonymous": true } }""", Cancelled);
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync([.. Run, "--Metrics:AllowAnonymous=local", "--", ToolProcess.DotNet]));
+
+        Assert.Equal("Metrics:AllowAnonymous = 'local': must be true or false.", Assert.Single(tool.ServiceErrors));
+    }
+}
