@@ -8,9 +8,16 @@ namespace Failover.Configuration;
 /// Reports unknown keys and invalid values before binding. The configuration binder ignores unknown keys and stops at the first invalid
 /// value.
 /// </summary>
-internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling)
+internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling, IConfigurationRoot? root = null)
 {
     private const int MaxTypoDistance = 3;
+
+    /// <summary>From this many elections on, <see cref="ElectionSections"/> reads them.</summary>
+    private const int ManyElections = 50;
+
+    /// <summary>After this many errors, no more of many elections are searched for unknown keys, because each search is slow.</summary>
+    private const int MaxErrors = 20;
+
     private const string QuotesProblem = "the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.";
 
     /// <summary>The values that the binder can read, by their key below the section.</summary>
@@ -25,23 +32,55 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(PromotionOptions))]
     public void Bind(IConfiguration section, FailoverOptions options)
     {
-        Inspect(section, typeof(FailoverOptions), string.Empty);
-        var readable = _values.ToDictionary(pair => spelling.Of(pair.Key), string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
-
-        // An election with only defaults ("orders": {}) has no value, and the binder would drop it.
-        var elections = section.GetSection(nameof(options.Elections)).GetChildren();
-        foreach (var election in elections.Where(child => string.IsNullOrEmpty(child.Value)))
+        IConfigurationSection[] children = [.. section.GetChildren()];
+        foreach (var child in children)
         {
-            readable.TryAdd(spelling.Of($"{nameof(options.Elections)}:{election.Key}"), string.Empty);
+            if (IsKey(child.Key, nameof(options.Elections)) && child.GetChildren().ToArray() is [_, ..] elections)
+            {
+                WarnIfValueIsIgnored(child.Key, child, elections[0], isList: false);
+                BindElections(child, elections, options);
+            }
+            else
+            {
+                Inspect([child], typeof(FailoverOptions), string.Empty);
+                Take(spelling.Of).Bind(options);
+            }
         }
 
-        new ConfigurationBuilder().AddInMemoryCollection(readable).Build().Bind(options);
-        options.IsJoinPresent |= section.GetChildren().Any(child => IsKey(child.Key, nameof(options.Join)));
+        options.IsJoinPresent |= children.Any(child => IsKey(child.Key, nameof(options.Join)));
     }
 
-    private void Inspect(IConfiguration node, Type type, string path)
+    /// <summary>Binds each election separately, because the binder's time grows with the square of the number of keys.</summary>
+    private void BindElections(IConfigurationSection parent, IConfigurationSection[] elections, FailoverOptions options)
     {
-        foreach (var child in node.GetChildren())
+        var many = root is not null && elections.Length >= ManyElections ? new ElectionSections(root, parent.Path) : null;
+        foreach (var election in elections)
+        {
+            var key = $"{parent.Key}:{election.Key}";
+            var isCopied = many is not null && (problems.Messages.Count >= MaxErrors || many.HasOnlyKnownKeys(election));
+            InspectSection(key, isCopied ? ElectionSections.CopyKnownKeys(election) : election, typeof(ElectionOptions));
+
+            // An election with only defaults ("orders": {}) has no value.
+            if (_values.Count > 0 || string.IsNullOrEmpty(election.Value))
+            {
+                var name = spelling.Of(key)[(parent.Key.Length + 1)..];
+                options.Elections.TryAdd(name, new ElectionOptions());
+                Take(below => below[(key.Length + 1)..]).Bind(options.Elections[name]);
+            }
+        }
+    }
+
+    /// <summary>Moves the values that were found to a configuration for the binder.</summary>
+    private IConfigurationRoot Take(Func<string, string> mapKey)
+    {
+        var values = _values.ToDictionary(pair => mapKey(pair.Key), string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
+        _values.Clear();
+        return new ConfigurationBuilder().AddInMemoryCollection(values).Build();
+    }
+
+    private void Inspect(IConfigurationSection[] children, Type type, string path)
+    {
+        foreach (var child in children)
         {
             var key = path.Length == 0 ? child.Key : $"{path}:{child.Key}";
             if (TypeOfChild(type, child.Key) is not { } childType)
@@ -62,17 +101,10 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     private void InspectSection(string key, IConfigurationSection node, Type type)
     {
         var isList = type == typeof(IList<string>) || IsKey(key, nameof(FailoverOptions.Members));
-        if (node.GetChildren().Any())
+        if (node.GetChildren().ToArray() is [var first, ..] children)
         {
-            if (!string.IsNullOrWhiteSpace(node.Value))
-            {
-                problems.Warn(
-                    key,
-                    isList ? node.Value : "…",
-                    $"is ignored, because keys below it are also set, such as {node.GetChildren().First().Path}. Use only one form.");
-            }
-
-            Inspect(node, type, key);
+            WarnIfValueIsIgnored(key, node, first, isList);
+            Inspect(children, type, key);
         }
         else if (isList && MemberEntry.Split(node.Value).Length > 0)
         {
@@ -81,6 +113,17 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         else if (!isList && !string.IsNullOrEmpty(node.Value))
         {
             problems.Add(key, node.Value, "is a section and cannot have a single value. Set the keys below it.");
+        }
+    }
+
+    private void WarnIfValueIsIgnored(string key, IConfigurationSection node, IConfigurationSection child, bool isList)
+    {
+        if (!string.IsNullOrWhiteSpace(node.Value))
+        {
+            problems.Warn(
+                key,
+                isList ? node.Value : "…",
+                $"is ignored, because keys below it are also set, such as {child.Path}. Use only one form.");
         }
     }
 
@@ -159,10 +202,13 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Bind keeps the properties of all types that are inspected.")]
     private void ReportUnknown(string key, IConfigurationSection node, Type type)
     {
-        var names = type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(property => property.Name).ToList();
+        var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance);
+        var names = properties.Select(property => property.Name).ToList();
         var nearest = names.MinBy(name => EditDistance.Between(name, node.Key))!;
-        var advice = EditDistance.Between(nearest, node.Key) <= MaxTypoDistance
-            ? $"did you mean {nearest}?"
+        var parent = properties.FirstOrDefault(property => property.PropertyType is var below
+            && !IsSingleValue(below) && ValueOf(below) is null && TypeOfChild(below, node.Key) is not null);
+        var advice = parent is not null ? $"did you mean {parent.Name}:{node.Key}?"
+            : EditDistance.Between(nearest, node.Key) <= MaxTypoDistance ? $"did you mean {nearest}?"
             : $"the valid settings are {string.Join(", ", names)}.";
         problems.Add(key, node.Value, $"is not a setting; {advice}");
     }

@@ -11,6 +11,8 @@ internal sealed class KeySpelling(IConfigurationRoot? root, string section)
     private static readonly string[] Named =
         [nameof(FailoverOptions.Members), nameof(FailoverOptions.Elections), nameof(FailoverOptions.Labels)];
 
+    private readonly Dictionary<string, HashSet<string>> _names = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Returns a key below the section, with the name in it spelled as in the first source.</summary>
     public string Of(string key)
     {
@@ -20,7 +22,15 @@ internal sealed class KeySpelling(IConfigurationRoot? root, string section)
             : key;
     }
 
-    private string First(string parent, string name) => root?.Providers
-        .SelectMany(provider => provider.GetChildKeys([], ConfigurationPath.Combine(section, parent)))
-        .FirstOrDefault(key => key.Equals(name, StringComparison.OrdinalIgnoreCase)) ?? name;
+    private string First(string parent, string name)
+    {
+        if (!_names.TryGetValue(parent, out var names))
+        {
+            var path = ConfigurationPath.Combine(section, parent);
+            var keys = root?.Providers.SelectMany(provider => provider.GetChildKeys([], path)) ?? [];
+            _names[parent] = names = keys.ToHashSet(StringComparer.OrdinalIgnoreCase);
+        }
+
+        return names.TryGetValue(name, out var first) ? first : name;
+    }
 }
