@@ -22,18 +22,8 @@ public static class ClusterOfOneExtensions
     {
         ArgumentNullException.ThrowIfNull(services);
         services.AddSingleton<TemporaryDirectory>();
-        services.AddOptions<FailoverOptions>().PostConfigure<TemporaryDirectory>((options, directory) =>
-        {
-            options.Member = null;
-            options.Members.Clear();
-            options.Join.Clear();
-            options.IsJoinPresent = false;
-            options.ListenAddress = null;
-            options.ClusterAddress = null;
-            options.Witness = false;
-            options.DataDirectory = directory.Path;
-            (options.Tls.Certificate, options.Tls.Key, options.Tls.Password, options.Tls.Authority) = (null, null, null, null);
-        });
+        services.AddOptions<FailoverOptions>()
+            .PostConfigure<TemporaryDirectory>((options, directory) => options.MakeStandalone(directory.Path));
         return services;
     }
 }

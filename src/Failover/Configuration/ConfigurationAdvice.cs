@@ -1,3 +1,4 @@
+using Failover.Operations;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Configuration;
@@ -7,9 +8,13 @@ internal static class ConfigurationAdvice
 {
     private const int MaxTypoDistance = 2;
 
+    /// <summary>Each check compares a name with all registered elections, of which there may be thousands.</summary>
+    private const int MaxTypoChecks = 20;
+
     public static IEnumerable<string> For(FailoverOptions options, FailoverRegistrations registrations, IHostEnvironment? environment) =>
         [.. OnMembers(options, registrations.SectionPath, environment), .. registrations.Warnings,
-            .. OnAddresses(options, registrations.SectionPath), .. OnElections(options, registrations)];
+            .. OnAddresses(options, registrations.SectionPath), .. OnElections(options, registrations),
+            .. OnPromotion(options, registrations.SectionPath)];
 
     private static List<string> OnAddresses(FailoverOptions options, string section)
     {
@@ -41,20 +46,51 @@ internal static class ConfigurationAdvice
         }
     }
 
-    /// <summary>An election may exist only in the configuration, but its name may also be a typo.</summary>
+    /// <summary>An election may exist only in the configuration, but it may also be a typo, or belong to another program.</summary>
     private static IEnumerable<string> OnElections(FailoverOptions options, FailoverRegistrations registrations)
     {
-        var added = registrations.ElectionNames;
+        var (section, added) = (registrations.SectionPath, registrations.ElectionNames);
         var known = added.Concat(registrations.Uses.Select(use => use.Election)).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        foreach (var name in options.Elections.Keys.Where(name => !known.Contains(name)))
+        string[] unknown = [.. options.Elections.Keys.Where(name => !known.Contains(name))];
+        foreach (var name in unknown.Take(MaxTypoChecks))
         {
             if (added.FirstOrDefault(election => IsTypo(name, election)) is { } intended)
             {
-                yield return $"{registrations.SectionPath}:Elections:{name} defines a separate election that " +
+                yield return $"{section}:Elections:{name} defines a separate election that " +
                     $"exists only in the configuration; did you mean {intended}?";
             }
         }
+
+        if (options is { Witness: false, Candidate: null }
+            && unknown.Where(name => options.Elections[name].Candidate is null).ToArray() is [var first, ..] unconfirmed)
+        {
+            yield return $"This process may lead {NameList.Of(unconfirmed)}, which only its configuration defines, and would then keep " +
+                $"the programs that do the work on standby. For this process, set {section}:Elections:{first}:Candidate to false, or " +
+                $"{section}:Candidate for all elections. If it should lead, set either to true, or call AddElection.";
+        }
     }
+
+    /// <summary>The default policy ignores all other promotion settings.</summary>
+    private static IEnumerable<string> OnPromotion(FailoverOptions options, string section)
+    {
+        var automatic = options.Elections.Where(election => election.Value.Promotion.Policy == PromotionPolicy.AutomaticName);
+        return automatic.GroupBy(election => FindIgnored(election.Value.Promotion), election => election.Key)
+            .Where(alike => alike.Key is not null)
+            .Select(alike => $"{section}:Elections:{alike.First()}:Promotion:{alike.Key} has no effect, because the policy of " +
+                $"{NameList.Of([.. alike])} is {PromotionPolicy.AutomaticName}, so no approval will be requested. Set Promotion:Policy " +
+                $"to {PromotionPolicy.OperatorApprovedName} or {PromotionPolicy.WithinLimitsName}, or remove the setting.");
+    }
+
+    private static string? FindIgnored(PromotionOptions promotion) => promotion switch
+    {
+        { Approvals: > 1 } => nameof(promotion.Approvals),
+        { RequestTimeout: not null } => nameof(promotion.RequestTimeout),
+        { ApproveFirstLeader: true } => nameof(promotion.ApproveFirstLeader),
+        { ApproveReturn: true } => nameof(promotion.ApproveReturn),
+        { MostPromotions: not null } => nameof(promotion.MostPromotions),
+        { WithinLabel: not null } => nameof(promotion.WithinLabel),
+        _ => null,
+    };
 
     // Numbered names such as shard1 and shard2 are similar on purpose.
     private static bool IsTypo(string name, string election) =>

@@ -8,7 +8,7 @@ namespace Failover.Configuration;
 /// Reports unknown keys and invalid values before binding. The configuration binder ignores unknown keys and stops at the first invalid
 /// value.
 /// </summary>
-internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling, IConfigurationRoot? root = null)
+internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling, IConfigurationRoot? root)
 {
     private const int MaxTypoDistance = 3;
 

@@ -4,6 +4,12 @@ namespace Failover;
 public sealed class ElectionOptions
 {
     /// <summary>
+    /// Whether this member may lead the election. If false, it only observes it and runs no leader service. An explicit true confirms that
+    /// it should lead an election that only its configuration defines. It does not override the member's setting. Default: true.
+    /// </summary>
+    public bool? Candidate { get; set; }
+
+    /// <summary>
     /// This member's priority when the election has no leader; the highest is preferred. A preferred member that returns takes over only
     /// with <see cref="AutoBalance"/> or <c>failover balance</c>. Default: 0. From -1000 to 1000.
     /// </summary>

@@ -84,6 +84,12 @@ public sealed class FailoverOptions
     public bool Witness { get; set; }
 
     /// <summary>
+    /// Whether this member may lead. If false, it only observes its elections and runs no leader service, whatever their own settings. An
+    /// explicit true confirms that it should also lead the elections that only its configuration defines. Default: true.
+    /// </summary>
+    public bool? Candidate { get; set; }
+
+    /// <summary>
     /// The directory for the Raft log. It must persist across restarts, and only one process may use it at a time. Default:
     /// <c>Failover/{application}/{cluster}/{member}</c> in the user's local application data folder, or none with <see cref="Join"/>.
     /// </summary>
@@ -228,6 +234,26 @@ public sealed class FailoverOptions
 
     /// <summary>Whether this member was meant to join a cluster, but has no address of one.</summary>
     internal bool IsJoinEmpty => IsJoinPresent && Join.Count == 0 && Members.Count == 0;
+
+    /// <summary>Whether the application has decided on the voters, even if it removed them again afterwards, as a test may.</summary>
+    internal bool HasChosenVoters { get; private set; }
+
+    /// <summary>Records that the voters are chosen, if any are listed now.</summary>
+    internal void NoteVoters() => HasChosenVoters |= Members.Count > 0 || Join.Count > 0;
+
+    /// <summary>Whether this member may lead an election. False wins, so shared settings cannot make a staging slot lead.</summary>
+    internal bool IsCandidateOf(ElectionOptions election) => !Witness && Candidate != false && election.Candidate != false;
+
+    /// <summary>Replaces the configured cluster with a single-member cluster.</summary>
+    internal void MakeStandalone(string directory)
+    {
+        Members.Clear();
+        Join.Clear();
+        (IsJoinPresent, HasChosenVoters) = (false, true);
+        (Member, ListenAddress, ClusterAddress, DataDirectory) = (null, null, null, directory);
+        (Witness, Candidate) = (false, true);
+        (Tls.Certificate, Tls.Key, Tls.Password, Tls.Authority) = (null, null, null, null);
+    }
 
     /// <summary>Returns the timing that results from these options with the given lease.</summary>
     internal Timing TimingFor(TimeSpan lease) => _timings.For(lease) with { ClockRateTolerance = ClockRateTolerance };

@@ -72,8 +72,8 @@ internal sealed class FailoverRegistrations
         _configurations.Add((options, root) =>
         {
             var problems = new ConfigurationProblems(section.Path);
-            new ConfigurationReader(problems, new KeySpelling(configuration as IConfigurationRoot ?? root, section.Path)).Bind(
-                section, options);
+            root = configuration as IConfigurationRoot ?? root;
+            new ConfigurationReader(problems, new KeySpelling(root, section.Path), root).Bind(section, options);
             _configurationMessages.AddRange(problems.Messages);
             _warnings.AddRange(problems.Warnings);
         });
@@ -92,6 +92,7 @@ internal sealed class FailoverRegistrations
         foreach (var configuration in _configurations)
         {
             configuration(options, root);
+            options.NoteVoters();
         }
 
         // An environment variable cannot be removed from a container image, only overridden.

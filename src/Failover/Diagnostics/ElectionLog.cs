@@ -75,6 +75,13 @@ internal static partial class ElectionLog
     [LoggerMessage(1404, LogLevel.Warning, "{Advice}")]
     public static partial void ConfigurationAdvice(this ILogger logger, string advice);
 
+    [LoggerMessage(1410, LogLevel.Information, "This member will not lead {Elections}, because the Candidate setting is false.")]
+    public static partial void NotACandidate(this ILogger logger, string elections);
+
+    [LoggerMessage(1411, LogLevel.Warning,
+        "{Service} is registered as an ordinary service, so it never runs. Register it with AddLeaderService for an election.")]
+    public static partial void LeaderServiceUnused(this ILogger logger, string service);
+
     [LoggerMessage(1406, LogLevel.Warning,
         "This process already has a host without Failover settings, so this host forms a separate cluster and both hosts lead. It keeps " +
         "its data in {Directory} until it stops. This is intended for tests. In production, configure Failover:Members, or call " +

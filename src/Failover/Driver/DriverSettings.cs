@@ -30,15 +30,21 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
             ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
             Address = options.AdvertisedAddress,
             Labels = options.Labels.ToFrozenDictionary(),
-            Registrations = options.Witness
-                ? []
-                : [.. settings.Elections.Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
+            Registrations =
+            [
+                .. settings.Elections
+                    .Where(election => options.IsCandidateOf(election.Value))
+                    .Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
                     .OrderBy(election => election.Key, StringComparer.Ordinal)
-                    .Select(election => Register(election.Key, election.Value, isPartitionSet: false))],
-            PartitionSets = options.Witness
-                ? []
-                : [.. settings.PartitionSets.Values.Select(set =>
-                    new PartitionRegistration(Register(set.Name, settings.Elections[set[0].Election], isPartitionSet: true), set.Count))],
+                    .Select(election => Register(election.Key, election.Value, isPartitionSet: false)),
+            ],
+            PartitionSets =
+            [
+                .. from set in settings.PartitionSets.Values
+                   let election = settings.Elections[set[0].Election]
+                   where options.IsCandidateOf(election)
+                   select new PartitionRegistration(Register(set.Name, election, isPartitionSet: true), set.Count),
+            ],
             Timing = settings.Timing,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
                 || settings.Elections.Values.Any(election => election.RunsOutOfProcess),

@@ -133,7 +133,7 @@ internal static class OperatorsHttpSnippets
     public static void Actor(WebApplicationBuilder builder)
     {
         // begin-snippet: actor
-        builder.Services.AddFailover().ConfigureHttp(http => http.ActorClaim = "sub");
+        builder.Services.AddFailover(builder.Configuration.GetSection("Failover")).ConfigureHttp(http => http.ActorClaim = "sub");
         // end-snippet
     }
 

@@ -44,7 +44,45 @@ public sealed class MissingSettingsTests
     [InlineData("orders2", false)]
     public void A_misspelled_election_name_causes_a_warning(string name, bool isSlip) => Assert.Equal(
         isSlip ? [$"Failover:Elections:{name} defines a separate election that exists only in the configuration; did you mean orders?"] : [],
-        Advice("Development", ($"Elections:{name}:Priority", "1")));
+        Advice("Development", ($"Elections:{name}:Priority", "1"), ("Candidate", "true")));
+
+    [Fact]
+    public void Elections_that_only_the_settings_define_cause_one_warning_that_names_the_fix()
+    {
+        var warning = Assert.Single(Advice("Development", [.. "abcde".Select(name => ($"Elections:{name}:Priority", (string?)"1"))]));
+
+        Assert.StartsWith("This process may lead a, b, c and 2 more, which only its configuration", warning, StringComparison.Ordinal);
+        Assert.Contains("set Failover:Elections:a:Candidate to false", warning, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Candidate", "true")]
+    [InlineData("Candidate", "false")]
+    [InlineData("Elections:reports:Candidate", "True")]
+    [InlineData("Elections:reports:Candidate", "false")]
+    public void An_explicit_Candidate_setting_silences_that_warning(string key, string value) =>
+        Assert.Empty(Advice("Development", ("Elections:reports:Priority", "1"), (key, value)));
+
+    [Theory]
+    [InlineData("Approvals", "2")]
+    [InlineData("ApproveFirstLeader", "true")]
+    [InlineData("MostPromotions", "3")]
+    public void A_promotion_setting_without_a_policy_causes_a_warning(string key, string value)
+    {
+        (string, string?) setting = ($"Elections:orders:Promotion:{key}", value);
+
+        Assert.StartsWith(
+            $"Failover:Elections:orders:Promotion:{key} has no effect, because the policy of orders is automatic, so no approval will be",
+            Assert.Single(Advice("Development", setting)),
+            StringComparison.Ordinal);
+        Assert.Empty(Advice("Development", setting, ("Elections:orders:Promotion:Policy", "operator-approved")));
+    }
+
+    [Theory]
+    [InlineData("Elections:orders:Policy", "Promotion:Policy")]
+    [InlineData("Webhook", "Alerts:Webhook")]
+    public void A_setting_at_the_wrong_level_is_rejected_with_the_right_key(string key, string intended) => Assert.EndsWith(
+        $"is not a setting; did you mean {intended}?", Assert.Single(OptionsTester.Errors((key, "x"))), StringComparison.Ordinal);
 
     private static IReadOnlyList<string> Advice(string environment, params (string Key, string? Value)[] configuration)
     {

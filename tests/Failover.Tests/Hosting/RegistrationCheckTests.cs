@@ -95,6 +95,34 @@ public sealed class RegistrationCheckTests : IDisposable
         Assert.Empty(_logs.TakeIds());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_leader_service_that_belongs_to_no_election_is_logged(bool isAdded)
+    {
+        using var host = Build(services =>
+        {
+            var failover = services.AddSingleton<Sweeper>().AddFailover().AddElection("mail");
+            _ = isAdded ? failover.AddLeaderService<Sweeper>("mail") : failover;
+        });
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Equal(isAdded ? [] : [1411], _logs.TakeIds());
+    }
+
+    [Fact]
+    public async Task The_elections_that_a_member_only_observes_are_logged()
+    {
+        using var host = Build(services =>
+            services.AddFailover().AddElection("mail", election => election.Candidate = false).AddElection("jobs"));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Equal(
+            (LogLevel.Information, "This member will not lead mail, because the Candidate setting is false."), await _logs.NextAsync(1410));
+    }
+
     private IHost Build(Action<IServiceCollection> configure)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { EnvironmentName = "Production" });
@@ -107,6 +135,11 @@ public sealed class RegistrationCheckTests : IDisposable
     private class Mailer : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+
+    private sealed class Sweeper : LeaderService
+    {
+        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) => Task.CompletedTask;
     }
 
     private sealed class FastMailer : Mailer;

@@ -11,18 +11,25 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Hosting;
 
 /// <summary>Records the application's registrations. Not thread-safe, like the service collection itself.</summary>
-internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegistrations registrations) : IFailoverBuilder
+internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegistrations registrations, bool isDesignTime)
+    : IFailoverBuilder
 {
+    private readonly ElectionKeys _keys = new(services);
+
     /// <inheritdoc />
     public IServiceCollection Services { get; } = services;
 
     public FailoverRegistrations Registrations { get; } = registrations;
+
+    /// <summary>Whether one of the <see cref="DesignTimeTools"/> runs the application, so that nothing may start.</summary>
+    public bool IsDesignTime { get; } = isDesignTime;
 
     /// <inheritdoc />
     public IFailoverBuilder AddElection(string name, Action<ElectionOptions>? configure = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         Registrations.AddElection(name, configure);
+        _keys.Add(name);
         return this;
     }
 
@@ -33,6 +40,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     {
         Add(Registrations.LeaderServices, DescribeLeaderService(typeof(TService), election));
         Services.TryAddScoped<TService>();
+        _keys.Add(election);
         return this;
     }
 
@@ -53,6 +61,10 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         Registrations.AddElection(set.Name, configure);
         Services.TryAddScoped(provider => provider.GetRequiredService<PartitionScope>().Get());
         Services.TryAddScoped<TService>();
+        foreach (var partition in set.Partitions)
+        {
+            _keys.Add(partition.Election);
+        }
     }
 
     /// <inheritdoc />
@@ -70,7 +82,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     {
         ArgumentNullException.ThrowIfNull(tags);
         Services.AddHealthChecks();
-        Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, HealthReporter>());
+        AddHostedService<HealthReporter>();
         Registrations.AddHealthCheckTags(tags);
         return this;
     }
@@ -98,7 +110,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         where TSink : class, IAuditSink
     {
         Services.AddSingleton<IAuditSink, TSink>();
-        Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, AuditPump>());
+        AddHostedService<AuditPump>();
         return this;
     }
 
@@ -112,8 +124,17 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         }
 
         Services.AddSingleton<IAuditSink>(_ => new JsonLinesAuditSink(path));
-        Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, AuditPump>());
+        AddHostedService<AuditPump>();
         return this;
+    }
+
+    private void AddHostedService<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>()
+        where TService : class, IHostedService
+    {
+        if (!IsDesignTime)
+        {
+            Services.AddHostedService<TService>();
+        }
     }
 
     private static ElectionUse DescribeLeaderService(Type type, string election) =>

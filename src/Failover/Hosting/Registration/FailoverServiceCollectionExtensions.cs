@@ -8,12 +8,13 @@ namespace Microsoft.Extensions.DependencyInjection;
 public static class FailoverServiceCollectionExtensions
 {
     /// <summary>
-    /// Adds Failover without configuration. Unless other calls configure it, the result is a single-member cluster on this machine.
-    /// Repeated calls are cumulative.
+    /// Adds Failover without reading any configuration. Repeated calls are cumulative. Unless another call lists the voters, the result is
+    /// a single-member cluster, and the host fails to start if its configuration has <c>Failover:Members</c> or <c>Failover:Join</c>.
     /// </summary>
     /// <param name="services">The service collection.</param>
     /// <example>
     /// <code>
+    /// builder.Services.AddFailover(builder.Configuration.GetSection("Failover"));
     /// builder.Services.AddFailover().AddElection("orders").AddLeaderService&lt;OrderDispatcher&gt;("orders");
     /// </code>
     /// </example>

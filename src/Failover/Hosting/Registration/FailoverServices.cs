@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Reflection;
 using Failover.Administration;
 using Failover.Configuration;
 using Failover.Diagnostics;
@@ -21,7 +22,10 @@ namespace Failover.Hosting;
 internal static class FailoverServices
 {
     /// <summary>Returns the builder from an earlier call, or registers the services and creates one.</summary>
-    public static FailoverBuilder GetOrAdd(IServiceCollection services)
+    public static FailoverBuilder GetOrAdd(IServiceCollection services) => GetOrAdd(services, Assembly.GetEntryAssembly()?.GetName().Name);
+
+    /// <inheritdoc cref="GetOrAdd(IServiceCollection)"/>
+    public static FailoverBuilder GetOrAdd(IServiceCollection services, string? entryAssembly)
     {
         ArgumentNullException.ThrowIfNull(services);
         var previous = services.FirstOrDefault(service => service.ServiceType == typeof(FailoverBuilder));
@@ -30,19 +34,39 @@ internal static class FailoverServices
             return existing;
         }
 
-        var builder = new FailoverBuilder(services, new FailoverRegistrations());
+        var builder = new FailoverBuilder(services, new FailoverRegistrations(), DesignTimeTools.Includes(entryAssembly));
         services.AddSingleton(builder);
         services.AddSingleton(builder.Registrations);
         AddOptions(services, builder.Registrations);
         AddHosting(services);
+        if (builder.IsDesignTime)
+        {
+            // The services must still resolve. Nothing starts the member, so this directory is never created.
+            services.PostConfigure<FailoverOptions>(options => options.MakeStandalone(Path.Combine(Path.GetTempPath(), "failover-unused")));
+        }
+        else
+        {
+            AddStartup(services);
+        }
+
         return builder;
+    }
+
+    /// <summary>Registers what runs when the host starts.</summary>
+    private static void AddStartup(IServiceCollection services)
+    {
+        services.AddOptions<FailoverOptions>().ValidateOnStart();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<FailoverOptions>, FailoverOptionsValidator>());
+        services.AddHostedService(provider => provider.GetRequiredService<FailoverHostedService>());
+        services.AddHostedService<AlertService>();
+        services.AddHostedService<WarmUpService>();
     }
 
     private static void AddOptions(IServiceCollection services, FailoverRegistrations registrations)
     {
         services.AddOptions<FailoverOptions>().Configure<IServiceProvider>((options, provider) =>
-            registrations.Configure(options, provider.GetService<IConfiguration>() as IConfigurationRoot)).ValidateOnStart();
-        services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<FailoverOptions>, FailoverOptionsValidator>());
+            registrations.Configure(options, provider.GetService<IConfiguration>() as IConfigurationRoot));
+        services.PostConfigure<FailoverOptions>(options => options.NoteVoters());
         services.AddSingleton(provider => CreateSettings(provider, registrations));
         services.AddSingleton(provider => new CurrentVoters(provider.GetRequiredService<ClusterSettings>().InitialVoters));
         services.AddSingleton(provider => DriverSettings.Create(
@@ -66,7 +90,9 @@ internal static class FailoverServices
     private static void AddHosting(IServiceCollection services)
     {
         services.AddLogging();
-        services.TryAddKeyedSingleton<TimeProvider>(FailoverClock.Key, (_, _) => BootTimeProvider.Instance);
+
+        // First, because Lamar would otherwise prefer it to the application's own, unkeyed TimeProvider.
+        services.Insert(0, ServiceDescriptor.KeyedSingleton<TimeProvider>(FailoverClock.Key, (_, _) => BootTimeProvider.Instance));
         services.TryAddSingleton<IProcessTerminator, ProcessTerminator>();
         services.AddSingleton<FailedHost>();
         services.TryAddSingleton<IClusterNetwork>(provider => new TcpClusterNetwork(Clock(provider)));
@@ -75,11 +101,8 @@ internal static class FailoverServices
         services.AddSingleton<RegistrationCheck>();
         services.AddSingleton<FailoverHostedService>();
         services.AddSingleton<IFailoverCluster>(provider => provider.GetRequiredService<FailoverHostedService>());
-        services.AddHostedService(provider => provider.GetRequiredService<FailoverHostedService>());
         services.AddSingleton<IFailoverOperations, FailoverOperations>();
         services.AddSingleton<AlertReceivers>();
-        services.AddHostedService<AlertService>();
-        services.AddHostedService<WarmUpService>();
     }
 
     /// <summary>Registers the services that the member's driver shares with its consumers.</summary>
@@ -162,7 +185,8 @@ internal static class FailoverServices
         return isAlone && Clock(provider) == BootTimeProvider.Instance ? BreakpointClock.Instance : Clock(provider);
     }
 
-    private static ILeaderElection FindElection(IServiceProvider provider, object? key) =>
+    /// <summary>The factory of keyed <see cref="ILeaderElection"/> services.</summary>
+    public static ILeaderElection FindElection(IServiceProvider provider, object? key) =>
         provider.GetRequiredService<ILeaderElectionFactory>().Get(
             key as string ?? throw new ArgumentException("An ILeaderElection key must be a string: the election's name.", nameof(key)));
 }

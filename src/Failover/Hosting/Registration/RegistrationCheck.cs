@@ -5,18 +5,20 @@ using Failover.Leaderships;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting;
 
 /// <summary>Validates leader services against the application's other registrations at host startup, when all of them are known.</summary>
-internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvider provider, ILoggerFactory loggers)
+internal sealed class RegistrationCheck(
+    FailoverBuilder builder, IOptions<FailoverOptions> options, IServiceProvider provider, ILoggerFactory loggers)
 {
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.RegistrationCheck);
 
     private List<ServiceDescriptor> HostedServices =>
         [.. builder.Services.Where(service => service.ServiceType == typeof(IHostedService) && !service.IsKeyedService)];
 
-    /// <summary>Rejects a leader service that would run on every member, and logs one that has a missing dependency.</summary>
+    /// <summary>Rejects a leader service that would run on every member, and logs those that cannot run.</summary>
     /// <exception cref="FailoverException">A leader service is also registered as an ordinary hosted service.</exception>
     public void Run()
     {
@@ -35,12 +37,34 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
                 _logger.ServiceLacksDependency(use.Call, use.Job.Name, missing.Name);
             }
         }
+
+        foreach (var unused in FindUnusedLeaderServices())
+        {
+            _logger.LeaderServiceUnused(unused.Name);
+        }
+
+        var settings = options.Value;
+        string[] observed = [.. settings.Elections.Where(pair => !settings.IsCandidateOf(pair.Value)).Select(pair => pair.Key)];
+        if (observed.Length > 0 && !settings.Witness)
+        {
+            _logger.NotACandidate(NameList.Of(observed));
+        }
     }
 
     /// <summary>Builds a message that names both calls and the one to remove.</summary>
     public static string RunsEverywhere(ElectionUse use, Type everywhere) =>
         $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was also called and runs it on " +
         $"every member. Remove that call, or whatever else registers {everywhere.Name} as an IHostedService.";
+
+    private IEnumerable<Type> FindUnusedLeaderServices()
+    {
+        Type[] used = [.. builder.Registrations.LeaderServices.Select(use => use.Type).Distinct()];
+        return builder.Services.Where(service => !service.IsKeyedService)
+            .Select(service => service.ImplementationType ?? service.ImplementationInstance?.GetType() ?? service.ServiceType)
+            .Where(type => type.IsSubclassOf(typeof(LeaderService)) && !type.ContainsGenericParameters)
+            .Where(type => !used.Any(service => service.IsAssignableFrom(type)))
+            .Distinct();
+    }
 
     private IEnumerable<Type> FindHostedTypes()
     {

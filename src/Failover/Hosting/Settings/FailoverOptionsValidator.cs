@@ -1,16 +1,24 @@
 using Failover.Configuration;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting;
 
 /// <summary>Validates the options when the host starts, and reports all errors together.</summary>
-internal sealed class FailoverOptionsValidator(FailoverRegistrations registrations, IHostEnvironment? environment = null)
+internal sealed class FailoverOptionsValidator(
+    FailoverRegistrations registrations, IHostEnvironment? environment = null, IConfiguration? configuration = null)
     : IValidateOptions<FailoverOptions>
 {
     /// <inheritdoc />
     public ValidateOptionsResult Validate(string? name, FailoverOptions options)
     {
+        // Reported alone, because the missing settings would cause other, misleading errors.
+        if (UnboundSectionRule.Check(options, configuration) is { } unbound)
+        {
+            return ValidateOptionsResult.Fail(unbound);
+        }
+
         var problems = new ConfigurationProblems(registrations.SectionPath);
         GeneralRules.Check(options, problems);
         MemberRules.Check(options, environment, problems);

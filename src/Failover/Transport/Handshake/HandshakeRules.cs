@@ -120,7 +120,8 @@ internal static class HandshakeRules
     public static string Explain(HandshakeResponse response, string target, ClusterPortOptions options) => response.Code switch
     {
         ResponseCode.UnsupportedVersion => $"it uses protocol {response.Versions}, but this process uses {options.Versions}",
-        ResponseCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
+        ResponseCode.WrongCluster =>
+            $"it belongs to a cluster other than '{options.ClusterId}': set the same Failover:ClusterId on all members",
         ResponseCode.UnknownSender when !options.Voters.Value.HasVote =>
             "its release does not support non-voting members: upgrade it first",
         ResponseCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
