@@ -18,7 +18,7 @@ internal static class UnboundSectionRule
         string[] keys = [$"{Section}:{nameof(options.Members)}", $"{Section}:{nameof(options.Join)}"];
         return keys.FirstOrDefault(key => HasValue(host.GetSection(key))) is { } set
             ? $"{set} is set in the host's configuration, but that section was not passed to AddFailover, so every replica would lead " +
-                $"a cluster of its own. Call AddFailover(builder.Configuration.GetSection(\"{Section}\")). To run a single member in a " +
+                $"a separate cluster. Call AddFailover(builder.Configuration.GetSection(\"{Section}\")). To run a single member in a " +
                 "test, call UseClusterOfOne."
             : null;
     }

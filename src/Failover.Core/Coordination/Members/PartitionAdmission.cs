@@ -33,7 +33,7 @@ internal sealed class PartitionAdmission(TermContext context, NameIndex names, R
             }
             else
             {
-                rejections.Reject(session, key.Set, $"{MemberLimits.Elections} registrations for partition sets are pending; use fewer sets");
+                rejections.Reject(session, key.Set, $"{MemberLimits.Elections} partition set registrations are pending; use fewer sets");
             }
         }
     }

@@ -17,7 +17,7 @@ internal sealed class RegistrationRejections(TermContext context)
     private bool _hasChanged;
     private TimeSpan _publishAfter;
 
-    /// <summary>Records why a session is not a candidate. Returns true if the reason is new, in which case the member is notified.</summary>
+    /// <summary>Records why a session is not a candidate. If the reason is new, notifies the member and returns true.</summary>
     public bool Reject(SessionId session, string name, string reason)
     {
         if (!_reasons.TryGetValue(session, out var own))
@@ -60,7 +60,7 @@ internal sealed class RegistrationRejections(TermContext context)
         }
     }
 
-    /// <summary>Sends the summary to the members that lack it. It changes at most once per renewal interval, because all receive it.</summary>
+    /// <summary>Sends the summary to the members that lack it. All receive it, so it changes at most once per renewal interval.</summary>
     public void Publish()
     {
         if (_hasChanged && context.Now < _publishAfter)
