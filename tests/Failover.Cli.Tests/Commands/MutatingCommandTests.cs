@@ -166,7 +166,8 @@ public sealed class MutatingCommandTests
 
         Assert.Contains("the term is 6 now.", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("n3#4 leads in term 6", tool.Error.Text, StringComparison.Ordinal);
-        Assert.Contains("""failover promote dispatcher n2 --reason 'it'\''s gone' --expected-term 6""", tool.Error.Text, StringComparison.Ordinal);
+        var reason = OperatingSystem.IsWindows() ? "'it''s gone'" : @"'it'\''s gone'";
+        Assert.Contains($"failover promote dispatcher n2 --reason {reason} --expected-term 6", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

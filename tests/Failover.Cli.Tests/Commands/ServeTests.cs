@@ -65,13 +65,14 @@ public sealed class ServeTests : IDisposable
     {
         Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder.FullName));
         var settings = _folder.PathOf("settings.json");
+        var folder = _folder.FullName.Replace('\\', '/');
         await File.WriteAllTextAsync(
             settings,
             $$"""
             {
               "Operators": { "alice": "{{AliceToken}}" },
               "Viewers": { "monitor": "{{MonitorToken}}" },
-              "Failover": { "Tls": { "Certificate": "{{_folder.FullName}}/n1.crt", "Key": "{{_folder.FullName}}/n1.key", "Authority": "{{_folder.FullName}}/ca.crt" } }
+              "Failover": { "Tls": { "Certificate": "{{folder}}/n1.crt", "Key": "{{folder}}/n1.key", "Authority": "{{folder}}/ca.crt" } }
             }
             """,
             Cancelled);

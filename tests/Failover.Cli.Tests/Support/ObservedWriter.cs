@@ -13,13 +13,14 @@ internal sealed class ObservedWriter : TextWriter
 
     public override Encoding Encoding => Encoding.UTF8;
 
+    /// <summary>The text, with the platform's line endings replaced by line feeds.</summary>
     public string Text
     {
         get
         {
             lock (_lock)
             {
-                return _text.ToString();
+                return _text.ToString().Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
             }
         }
     }
@@ -33,7 +34,7 @@ internal sealed class ObservedWriter : TextWriter
         lock (_lock)
         {
             _text.Append(value);
-            var text = _text.ToString();
+            var text = Text;
             _waiting.RemoveAll(waiting => text.Contains(waiting.Text, StringComparison.Ordinal) && waiting.Seen.TrySetResult());
         }
     }
@@ -42,7 +43,7 @@ internal sealed class ObservedWriter : TextWriter
     {
         lock (_lock)
         {
-            if (_text.ToString().Contains(text, StringComparison.Ordinal))
+            if (Text.Contains(text, StringComparison.Ordinal))
             {
                 return Task.CompletedTask;
             }
