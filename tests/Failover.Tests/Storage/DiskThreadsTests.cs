@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using Failover.Storage;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Storage;
 
@@ -6,7 +8,18 @@ namespace Failover.Tests.Storage;
 public sealed class DiskThreadsTests
 {
     [Fact]
-    public async Task A_write_runs_outside_the_pool() => Assert.False(await DiskThreads.RunAsync(() => Thread.CurrentThread.IsThreadPoolThread));
+    public async Task The_vote_the_progress_record_and_the_probe_are_written_outside_the_pool()
+    {
+        var writers = new WriterRecorder();
+        await using var disk = new DiskWatch("/data/m1", TimeProvider.System, NullLogger.Instance) { Flushes = new FlushTimer(writers) };
+        await using var cluster = new RaftTestCluster(1) { Disk = disk };
+
+        disk.Check(isAlone: true);
+        await cluster.StartAllAsync();
+        await cluster.ProposeAsync("a");
+
+        Assert.Equal(["Failover disk"], writers.Threads.Distinct());
+    }
 
     [Fact]
     public async Task A_hung_write_delays_no_other()
@@ -25,4 +38,16 @@ public sealed class DiskThreadsTests
     [Fact]
     public Task A_failed_write_fails_its_caller() =>
         Assert.ThrowsAsync<IOException>(() => DiskThreads.RunAsync(() => throw new IOException("The disk is full.")));
+
+    /// <summary>The clock is read just before and after each write, on the thread that writes.</summary>
+    private sealed class WriterRecorder : TimeProvider
+    {
+        public ConcurrentQueue<string?> Threads { get; } = [];
+
+        public override long GetTimestamp()
+        {
+            Threads.Enqueue(Thread.CurrentThread.Name);
+            return base.GetTimestamp();
+        }
+    }
 }

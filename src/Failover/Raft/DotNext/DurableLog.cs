@@ -132,7 +132,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>
     /// Flushes the log up to the index, concurrently with replication. A commit waits for the flush. Failures are reported as fatal.
     /// </summary>
-    public Task FlushInBackgroundAsync(long index) => RunInBackgroundAsync(() => _flusher.EnsureDurableAsync(index));
+    public Task FlushInBackgroundAsync(long index) => LogFlusher.RunInBackgroundAsync(() => _flusher.EnsureDurableAsync(index));
 
     /// <summary>
     /// Commits and applies the whole log, even if no other member has it. Only for recovery, before the member joins the cluster.
@@ -161,7 +161,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         if (progress.SetMatchIndex(member, lastIndex))
         {
-            _ = RunInBackgroundAsync(() => CommitRequestedAsync(progress));
+            _ = LogFlusher.RunInBackgroundAsync(() => CommitRequestedAsync(progress));
         }
     }
 
@@ -282,19 +282,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
         await base.DisposeAsyncCore().ConfigureAwait(false);
         await _hardState.DisposeAsync().ConfigureAwait(false);
-    }
-
-    private static async Task RunInBackgroundAsync(Func<ValueTask> work)
-    {
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        try
-        {
-            await work().ConfigureAwait(false);
-        }
-        catch (Exception)
-        {
-            // Already reported at its source, or the log is closing.
-        }
     }
 
     private async ValueTask CommitRequestedAsync(ProgressTracker progress)

@@ -32,6 +32,20 @@ internal sealed class LogFlusher(
     /// <summary>The last entry that is flushed and covered by the progress record.</summary>
     public long DurableIndex => directory.Progress.Current.LastIndex;
 
+    /// <summary>Runs a flush or commit that nobody awaits.</summary>
+    public static async Task RunInBackgroundAsync(Func<ValueTask> work)
+    {
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            await work().ConfigureAwait(false);
+        }
+        catch (Exception)
+        {
+            // Already reported at its source, or the log is closing.
+        }
+    }
+
     /// <summary>Acquires the flush lock, which blocks other flushes and commits until the result is disposed.</summary>
     public ValueTask<AsyncLock.Scope> TakeTurnAsync(CancellationToken token) => _turn.AcquireAsync(token);
 
