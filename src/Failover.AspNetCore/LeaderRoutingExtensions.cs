@@ -17,7 +17,7 @@ public static class LeaderRoutingExtensions
     /// is lost before it responds, the request fails with an <see cref="HttpRequestException"/> and may or may not have been processed.
     /// The handler runs after all other delegating handlers, so that each retry of a resilience handler is routed again.
     /// </remarks>
-    /// <param name="builder">The builder returned by <c>AddHttpClient</c>.</param>
+    /// <param name="builder">The builder returned by <c>AddHttpClient</c> or <c>AddGrpcClient</c>.</param>
     /// <param name="election">The election's name. This host must be a member of the cluster, but need not be a candidate.</param>
     /// <param name="configure">Changes the timeouts.</param>
     /// <returns>The same builder.</returns>
@@ -67,6 +67,12 @@ public static class LeaderRoutingExtensions
 
         var options = new LeaderRoutingOptions();
         configure?.Invoke(options);
+
+        // First, so that other filters still see the real primary handler.
+        if (!builder.Services.Any(service => !service.IsKeyedService && service.ImplementationInstance is PrimaryHandlerFilter))
+        {
+            builder.Services.Insert(0, ServiceDescriptor.Singleton<IHttpMessageHandlerBuilderFilter>(new PrimaryHandlerFilter()));
+        }
 
         // A singleton, because the factory replaces its handlers every few minutes.
         builder.Services.AddKeyedSingleton(options, (services, _) => new LeaderDirectory(services, options));

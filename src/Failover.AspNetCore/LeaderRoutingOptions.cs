@@ -6,8 +6,8 @@ public sealed class LeaderRoutingOptions
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(1);
 
     /// <summary>
-    /// How long a request may wait for a leader that accepts it, before it fails with an <see cref="HttpRequestException"/>. It does not
-    /// limit the time that the leader takes to respond. Default: 30 s.
+    /// How long a request may wait for a leader that accepts it, before it fails with an <see cref="HttpRequestException"/>. It limits
+    /// the time that the leader takes to respond only while this member cannot reach the voters. Default: 30 s.
     /// </summary>
     public TimeSpan MaxWait { get; set => field = Validate(value, nameof(MaxWait)); } = TimeSpan.FromSeconds(30);
 

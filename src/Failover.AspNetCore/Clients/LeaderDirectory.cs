@@ -22,6 +22,9 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
     public ILogger Logger { get; } = services.GetRequiredService<ILoggerFactory>().CreateLogger("Failover.AspNetCore");
 
+    /// <inheritdoc cref="IFailoverOperations.Outage"/>
+    public string? Outage => _operations?.Outage;
+
     /// <summary>Returns the tracker of an election, or of the partition with the key; null if the set does not exist yet.</summary>
     public LeaderTracker? Find(string name, string? key) => (_cluster?.FindPartitionSet(name), key) switch
     {
@@ -34,7 +37,7 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
     /// <summary>Explains why no leader is known.</summary>
     public string DescribeVacancy(string name, LeaderView? view) =>
-        _operations?.Outage is { } outage ? $"the leader is unknown: {outage}"
+        Outage is { } outage ? $"the leader is unknown: {outage}"
         : view is null ? $"the cluster has no partition set '{name}'; check the name, and that a member runs its service"
         : view.Term == 0 ? "the election has never had a leader; check its name, its candidates and its promotion policy"
         : "the election has no leader";

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.Sockets;
 using Failover.AspNetCore.Redirects;
 
@@ -25,41 +24,51 @@ internal sealed class LeaderRoutingHandler(
             ? null
             : partitionKey(request) ?? throw new InvalidOperationException($"The partition key of a request to '{name}' is null.");
 
-        // SocketsHttpHandler repeats a request without content if the server closes the connection, even after processing it.
-        if (request.Method != HttpMethod.Get && request.Method != HttpMethod.Head && request.Method != HttpMethod.Connect)
-        {
-            request.Content ??= new ByteArrayContent([]);
-        }
-
         request.Headers.Remove(LeaderRedirect.RoutedHeader);
         request.Headers.Add(LeaderRedirect.RoutedHeader, "1");
+
+        // With this header, SocketsHttpHandler repeats a request when the server closes the connection, even after processing it.
+        request.Headers.ExpectContinue = null;
         var original = request.RequestUri ?? throw new InvalidOperationException("The request has no URI.");
+        var source = request.Content;
+
+        // A tunnel, such as a WebSocket over HTTP/2, must have no content.
+        var content = request.Method == HttpMethod.Connect ? null : await RoutedContent.CreateAsync(source).ConfigureAwait(false);
+        request.Content = content ?? source;
         try
         {
-            return await RouteAsync(request, original, key, cancellationToken).ConfigureAwait(false);
+            return await RouteAsync(request, content, original, key, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
             // An outer handler may send the same request again.
-            request.RequestUri = original;
+            (request.RequestUri, request.Content) = (original, request.Content is null ? null : source);
+            _ = content?.CloseAsync();
         }
     }
 
-    /// <summary>A bare socket error is a connection that was reset before its first use, which .NET 10 fails to wrap.</summary>
-    private static bool IsConnectFailure(Exception error) => error
-        is HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError }
-        or SocketException { SocketErrorCode: SocketError.NotConnected };
-
-    private static bool CanResend(HttpContent? content) => content switch
+    /// <summary>Whether an attempt failed before the leader could process it.</summary>
+    private static bool WasNotSent(Exception error, RoutedContent? content) => error switch
     {
-        null or ByteArrayContent or ReadOnlyMemoryContent or JsonContent => true,
-        MultipartContent parts => parts.All(CanResend),
-        StreamContent stream => stream.ReadAsStream().CanSeek,
-        _ => false,
+        HttpRequestException
+        {
+            HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
+                or HttpRequestError.SecureConnectionError,
+        } => true,
+
+        // A connection that was reset before its first use, which .NET 10 fails to wrap.
+        SocketException { SocketErrorCode: SocketError.NotConnected } => true,
+
+        // The request itself is invalid, for example because of a header.
+        HttpRequestException { HttpRequestError: HttpRequestError.Unknown, InnerException: null } => false,
+        _ => error is HttpRequestException or IOException or SocketException or OperationCanceledException && content is { WasSent: false },
     };
 
+    private static async Task<bool> TryRewindAsync(RoutedContent? content) =>
+        content is null || await content.TryRewindAsync().ConfigureAwait(false);
+
     private async Task<HttpResponseMessage> RouteAsync(
-        HttpRequestMessage request, Uri original, string? key, CancellationToken cancellationToken)
+        HttpRequestMessage request, RoutedContent? content, Uri original, string? key, CancellationToken cancellationToken)
     {
         var started = directory.Time.GetTimestamp();
         var delay = MinRetryDelay;
@@ -73,12 +82,15 @@ internal sealed class LeaderRoutingHandler(
             {
                 // If the primary handler follows a redirect, it changes the URI, and the leader has already processed the request.
                 var target = request.RequestUri = TargetOf(leader, original);
+                using var deadline = new AttemptDeadline(
+                    Remaining(), options.MaxWait, () => content is not { WasSent: false } && directory.Outage is null, directory.Time);
                 try
                 {
-                    var response = await SendOnceAsync(request, leader, view.Replaced.Token, cancellationToken).ConfigureAwait(false);
+                    var response = await SendOnceAsync(request, view.Replaced.Token, deadline.Token, cancellationToken)
+                        .ConfigureAwait(false);
                     if (response.StatusCode != HttpStatusCode.MisdirectedRequest
                         || request.RequestUri != target
-                        || !CanResend(request.Content))
+                        || !await TryRewindAsync(content).ConfigureAwait(false))
                     {
                         return response;
                     }
@@ -86,9 +98,25 @@ internal sealed class LeaderRoutingHandler(
                     response.Dispose();
                     reason = $"the leader, {leader.Member}, responded with 421 (not the leader) at {leader.Address}";
                 }
-                catch (Exception error) when (IsConnectFailure(error) && request.RequestUri == target)
+                catch (Exception error)
+                    when (!cancellationToken.IsCancellationRequested && request.RequestUri == target && WasNotSent(error, content))
                 {
-                    (reason, failure) = ($"the leader, {leader.Member}, is unreachable at {leader.Address}: {error.Message}", error);
+                    var cause = error is OperationCanceledException ? "no connection was established" : error.GetBaseException().Message;
+                    (reason, failure) = ($"the leader, {leader.Member}, is unreachable at {leader.Address}: {cause}", error);
+                    if (!await TryRewindAsync(content).ConfigureAwait(false))
+                    {
+                        throw NotDelivered(reason, failure);
+                    }
+                }
+                catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested
+                    && (view.Replaced.IsCancellationRequested || deadline.Token.IsCancellationRequested))
+                {
+                    // Not a cancellation for the caller: resilience handlers retry this exception type.
+                    var what = view.Replaced.IsCancellationRequested
+                        ? "was replaced before it responded"
+                        : "did not respond within MaxWait, and this member cannot reach the voters to learn whether it was replaced";
+                    throw new HttpRequestException(
+                        $"The leader of '{name}', {leader.Member}, {what}. It may have processed the request.", error);
                 }
             }
             else
@@ -96,7 +124,7 @@ internal sealed class LeaderRoutingHandler(
                 reason = directory.DescribeVacancy(name, view);
             }
 
-            var remaining = options.MaxWait - directory.Time.GetElapsedTime(started);
+            var remaining = Remaining();
             if (tracker?.HasStopped == true)
             {
                 throw NotDelivered($"this member has stopped, and {reason}", failure);
@@ -105,7 +133,8 @@ internal sealed class LeaderRoutingHandler(
             if (remaining <= TimeSpan.Zero)
             {
                 var seconds = options.MaxWait.TotalSeconds.ToString(CultureInfo.InvariantCulture);
-                throw NotDelivered($"after {seconds} s (MaxWait), {reason}", failure);
+                var outage = view?.Leader is not null && directory.Outage is { } text ? $". The leader may have changed: {text}" : "";
+                throw NotDelivered($"after {seconds} s (MaxWait), {reason.TrimEnd('.')}{outage}", failure);
             }
 
             if (delay == MinRetryDelay)
@@ -116,30 +145,23 @@ internal sealed class LeaderRoutingHandler(
             await WaitAsync(view, delay < remaining ? delay : remaining, cancellationToken).ConfigureAwait(false);
             delay = view?.Superseded.Task.IsCompleted == true ? MinRetryDelay : delay * 2 < MaxRetryDelay ? delay * 2 : MaxRetryDelay;
         }
+
+        TimeSpan Remaining() => options.MaxWait - directory.Time.GetElapsedTime(started);
     }
 
     private async Task<HttpResponseMessage> SendOnceAsync(
-        HttpRequestMessage request, LeaderInfo leader, CancellationToken replaced, CancellationToken cancellationToken)
+        HttpRequestMessage request, CancellationToken replaced, CancellationToken deadline, CancellationToken cancellationToken)
     {
-        using var attempt = CancellationTokenSource.CreateLinkedTokenSource(replaced, cancellationToken);
-        try
-        {
-            var response = await base.SendAsync(request, attempt.Token).ConfigureAwait(false);
+        using var attempt = CancellationTokenSource.CreateLinkedTokenSource(replaced, deadline, cancellationToken);
+        var response = await base.SendAsync(request, attempt.Token).ConfigureAwait(false);
 
-            // An upgraded connection, such as a WebSocket, needs its original stream for writing.
-            if (response.StatusCode != HttpStatusCode.SwitchingProtocols && request.Method != HttpMethod.Connect)
-            {
-                await LeaderResponseStream.WrapAsync(response, replaced).ConfigureAwait(false);
-            }
-
-            return response;
-        }
-        catch (OperationCanceledException error) when (replaced.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        // An upgraded connection, such as a WebSocket, needs its original stream for writing.
+        if (response.StatusCode != HttpStatusCode.SwitchingProtocols && request.Method != HttpMethod.Connect)
         {
-            // Not a cancellation for the caller: resilience handlers retry this exception type.
-            throw new HttpRequestException(
-                $"The leader of '{name}', {leader.Member}, was replaced before it responded. It may have processed the request.", error);
+            await LeaderResponseStream.WrapAsync(response, replaced).ConfigureAwait(false);
         }
+
+        return response;
     }
 
     private async Task WaitAsync(LeaderView? view, TimeSpan delay, CancellationToken cancellationToken)
