@@ -10,8 +10,8 @@ public static class FailoverHealthChecksBuilderExtensions
     private const string OwnTag = "failover";
 
     /// <summary>
-    /// Adds <c>failover-live</c> (tag <c>live</c>: the member is running), <c>failover-ready</c> (tag <c>ready</c>: it has a session with a
-    /// valid lease) and, for each election, <c>failover-leader-{election}</c> (tag <c>leader</c>: it is the leader).
+    /// Adds <c>failover-live</c> (tag <c>live</c>: the member has not failed), <c>failover-ready</c> (tag <c>ready</c>: it has a session
+    /// with a valid lease) and, for each election, <c>failover-leader-{election}</c> (tag <c>leader</c>: it is the leader).
     /// </summary>
     /// <remarks>
     /// All of these checks also have the tag <c>failover</c>, which <c>UseHealthChecks</c> always excludes. Map the <c>leader</c> checks to
@@ -29,6 +29,9 @@ public static class FailoverHealthChecksBuilderExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
         ArgumentNullException.ThrowIfNull(leaderOf);
+
+        // The checks keep the response that reports them out of an output cache.
+        builder.Services.AddHttpContextAccessor();
         builder.AddCheck<MemberLiveCheck>("failover-live", tags: [OwnTag, "live"]);
         builder.AddCheck<MemberReadyCheck>("failover-ready", tags: [OwnTag, "ready"]);
         foreach (var election in leaderOf)

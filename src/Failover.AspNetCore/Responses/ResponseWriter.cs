@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.Net.Http.Headers;
 
 namespace Failover.AspNetCore.Responses;
@@ -19,7 +20,15 @@ internal static class ResponseWriter
         response.Headers.CacheControl = "no-store";
         response.Headers.XContentTypeOptions = "nosniff";
         response.Headers.ContentSecurityPolicy = DocumentPolicy;
+        PreventOutputCaching(response.HttpContext);
     }
+
+    /// <summary>
+    /// Keeps the response out of ASP.NET Core's output cache, which ignores <c>Cache-Control</c>. Unlike endpoint metadata, this also works
+    /// for the application's endpoints, and if the cache runs before routing.
+    /// </summary>
+    public static void PreventOutputCaching(HttpContext? context) =>
+        context?.Features.Get<IOutputCacheFeature>()?.Context.AllowCacheStorage = false;
 
     /// <summary>Reports an outage in a header, because a JSON array has no place for it. Header values must be printable ASCII.</summary>
     public static void SetOutage(HttpResponse response, string? outage)

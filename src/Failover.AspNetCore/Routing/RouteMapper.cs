@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Timeouts;
+using Microsoft.AspNetCore.OutputCaching;
 using Microsoft.AspNetCore.Routing;
 
 namespace Failover.AspNetCore.Routing;
@@ -35,6 +36,9 @@ internal static class RouteMapper
 
         group.Map("/{**path}", RejectPathAsync).WithOrder(OtherPaths);
         group.WithMetadata(AllowAll).ExcludeFromDescription();
+
+        // An output cache would also make a request wait for an equal one in progress, such as an event stream.
+        group.WithMetadata(new OutputCacheAttribute { NoStore = true });
         if (api.Options.AllowAnonymousOnLoopback)
         {
             api.Logger.DevelopmentMode();
