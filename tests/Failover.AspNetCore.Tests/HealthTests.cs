@@ -40,6 +40,18 @@ public sealed class HealthTests
         Assert.Contains("not connected to a majority", report.Entries["failover-leader-orders"].Description, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_failed_member_is_not_live()
+    {
+        await using var services = Services(hasSession: false, leads: false);
+        ((FakeOperations)services.GetRequiredService<IFailoverOperations>()).Failure = "The disk is full.";
+
+        var report = await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(TestContext.Current.CancellationToken);
+
+        var live = report.Entries["failover-live"];
+        Assert.Equal((HealthStatus.Unhealthy, "this member has failed: The disk is full."), (live.Status, live.Description));
+    }
+
     /// <summary>Without a guard, the failing leader check would keep every member from ever leading.</summary>
     [Fact]
     public async Task A_leader_check_does_not_make_the_other_members_unhealthy()

@@ -16,6 +16,11 @@ public interface IFailoverOperations
     string? Outage => Status is { HasSession: false } status ? OutageText.Of(status.Member, status.Outage) : null;
 
     /// <summary>
+    /// The message of the fatal error that stopped this member, which only a restart of the process resolves; otherwise null.
+    /// </summary>
+    string? Failure => null;
+
+    /// <summary>
     /// Streams the cluster's state: first the current state, then the latest after each change. A slow reader skips intermediate states.
     /// </summary>
     /// <param name="cancellationToken">Cancels the stream.</param>

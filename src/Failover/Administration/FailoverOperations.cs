@@ -40,6 +40,8 @@ internal sealed class FailoverOperations(
 
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 
+    public string? Failure => feed.Failure;
+
     public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         while (true)

@@ -69,7 +69,7 @@ internal static partial class ElectionLog
     [LoggerMessage(1402, LogLevel.Error, "A callback registered with a leadership's cancellation token threw an exception.")]
     public static partial void TokenCallbackFailed(this ILogger logger, Exception error);
 
-    [LoggerMessage(1403, LogLevel.Error, "A callback of the lease watchdog threw an exception.")]
+    [LoggerMessage(1403, LogLevel.Error, "The lease watchdog or one of its callbacks threw an exception, so this member fails.")]
     public static partial void WatchdogCallbackFailed(this ILogger logger, Exception error);
 
     [LoggerMessage(1404, LogLevel.Warning, "{Advice}")]

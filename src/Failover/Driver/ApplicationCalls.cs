@@ -263,7 +263,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
         }
     }
 
-    private bool Post(Action<TimeSpan> call) => HasStarted ? context.Inbox.Post(call) : throw NotStarted();
+    private bool Post(Action<TimeSpan> call) => HasStarted ? context.Inbox.Post(call, isAwaited: true) : throw NotStarted();
 
     private FailoverException NotStarted()
     {
@@ -297,7 +297,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     private Task<T> ReadAsync<T>(Func<TimeSpan, T> read, CancellationToken cancellationToken)
     {
         var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        return context.Inbox.Post(now => result.SetResult(read(now)))
+        return context.Inbox.Post(now => result.SetResult(read(now)), isAwaited: true)
             ? result.Task.WaitAsync(cancellationToken)
             : throw new FailoverException(HasStopped);
     }

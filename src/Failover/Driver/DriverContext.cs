@@ -55,6 +55,7 @@ internal sealed class DriverContext
     {
         Calls.Reset();
         IsStopping = false;
+        Feed.Failure = null;
         Inbox = new Inbox(TimeProvider);
         Channels = new ChannelTable(Inbox);
         Session = new MemberSession(Settings.Session);

@@ -7,35 +7,72 @@ namespace Failover.Driver;
 internal sealed class DriverLoop(
     DriverContext context, ElectionNotifier notifier, SessionRole sessionRole, CoordinatorRole coordinatorRole, EntrySizer entrySizer)
 {
+    private readonly Queue<Input> _inputs = [];
     private long _busySince;
 
     /// <inheritdoc cref="Raft.IReplicatedLogObserver.BusySince" />
     public TimeSpan? BusySince => Volatile.Read(ref _busySince) is not 0 and var since ? new TimeSpan(since) : null;
 
-    /// <summary>Runs until the inbox is closed and empty.</summary>
-    public void Run()
+    /// <summary>Runs until the inbox is closed and empty, or until an exception, after which the core's state is unknown.</summary>
+    /// <param name="onFailed">Called with the exception, after every leadership has ended.</param>
+    public void Run(Action<Exception> onFailed)
     {
-        // Prepare while the log is opening. On a busy machine, doing it later would make a new coordinator appear to hang.
-        CoreCodec.Prepare();
-        List<Input> inputs = [];
-        while (context.Inbox.Take(inputs, UntilWake()))
+        try
         {
-            // Set once for the whole batch: many short inputs delay the last one as much as a single long one.
-            Volatile.Write(ref _busySince, (inputs is [var oldest, ..] ? oldest.ArrivedAt : context.Now).Ticks);
-            context.Coordinator.CommandsPerEntry = entrySizer.LimitAt(context.Now);
-            foreach (var input in inputs)
-            {
-                Handle(input);
-            }
-
-            inputs.Clear();
-            Tick();
-            Volatile.Write(ref _busySince, 0);
+            HandleAll();
+        }
+#pragma warning disable CA1031 // It fails the member.
+        catch (Exception error)
+#pragma warning restore CA1031
+        {
+            // The loop stays busy, so that Raft moves the coordinator's role to another voter.
+            context.Inbox.Close();
+            sessionRole.Abandon("the member failed");
+            onFailed(error);
+            ReleaseCallers(onFailed);
         }
 
         coordinatorRole.Stop();
         context.Channels.CloseAll();
         sessionRole.Stop();
+    }
+
+    private void HandleAll()
+    {
+        // Prepare while the log is opening. On a busy machine, doing it later would make a new coordinator appear to hang.
+        CoreCodec.Prepare();
+        while (context.Inbox.Take(_inputs, UntilWake()))
+        {
+            // Set once for the whole batch: many short inputs delay the last one as much as a single long one.
+            Volatile.Write(ref _busySince, (_inputs.TryPeek(out var oldest) ? oldest.ArrivedAt : context.Now).Ticks);
+            context.Coordinator.CommandsPerEntry = entrySizer.LimitAt(context.Now);
+            while (_inputs.TryDequeue(out var input))
+            {
+                Handle(input);
+            }
+
+            Tick();
+            Volatile.Write(ref _busySince, 0);
+        }
+    }
+
+    /// <summary>Accepts the calls that are still queued, so that they end with the loop. The core's outputs are discarded.</summary>
+    private void ReleaseCallers(Action<Exception> onFailed)
+    {
+        context.Inbox.Take(_inputs, TimeSpan.Zero);
+        foreach (var input in _inputs.Where(input => input.IsAwaited))
+        {
+            try
+            {
+                input.Handle(context.Now);
+            }
+#pragma warning disable CA1031 // The member has already failed.
+            catch (Exception error)
+#pragma warning restore CA1031
+            {
+                onFailed(error);
+            }
+        }
     }
 
     private void Handle(Input input)

@@ -25,7 +25,7 @@ internal sealed class Inbox(TimeProvider timeProvider)
     /// <summary>
     /// Posts an input, which is called with the time at which it is taken. False, and ignored, after <see cref="Close"/>.
     /// </summary>
-    public bool Post(Action<TimeSpan> input)
+    public bool Post(Action<TimeSpan> input, bool isAwaited = false)
     {
         lock (_gate)
         {
@@ -34,7 +34,7 @@ internal sealed class Inbox(TimeProvider timeProvider)
                 return false;
             }
 
-            _waiting.Add(new Input(input, timeProvider.GetElapsedTime(0)));
+            _waiting.Add(new Input(input, timeProvider.GetElapsedTime(0), isAwaited));
             Monitor.Pulse(_gate);
             return true;
         }
@@ -44,11 +44,11 @@ internal sealed class Inbox(TimeProvider timeProvider)
     public Task SettleAsync()
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        return Post(_ => done.TrySetResult()) ? done.Task : Task.CompletedTask;
+        return Post(_ => done.TrySetResult(), isAwaited: true) ? done.Task : Task.CompletedTask;
     }
 
     /// <summary>Waits for inputs up to the timeout (null: forever), and takes them all. False once closed and empty.</summary>
-    public bool Take(List<Input> into, TimeSpan? timeout)
+    public bool Take(Queue<Input> into, TimeSpan? timeout)
     {
         lock (_gate)
         {
@@ -57,7 +57,7 @@ internal sealed class Inbox(TimeProvider timeProvider)
                 Monitor.Wait(_gate, Milliseconds(timeout));
             }
 
-            into.AddRange(_waiting);
+            _waiting.ForEach(into.Enqueue);
             _waiting.Clear();
             return !_closed || into.Count > 0;
         }

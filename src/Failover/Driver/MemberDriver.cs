@@ -65,6 +65,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         var keeper = new SessionLeaseKeeper(member.Timing, context.TimeProvider, watchdog, lease, metrics, logger, OnLeaseExpired);
         LeaseDiagnosis = keeper.Diagnosis;
         _sessionRole = new SessionRole(context, _link, keeper, _notifier, policies, logger);
+        watchdog.Failed = OnFailed;
         machine.Applied += OnApplied;
         machine.SnapshotTaken += bytes => context.Inbox.Post(_ => metrics.SnapshotSized(bytes));
     }
@@ -93,7 +94,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         var role = new CoordinatorRole(_context, log, _port, _policies, probeAddresses, _logger);
         _link.CoordinatorLost += log.ReplaceCoordinator;
         _loop = new DriverLoop(_context, _notifier, _sessionRole, role, _entrySizer);
-        _thread = new Thread(_loop.Run) { Name = $"Failover {_context.Self}", IsBackground = true };
+        _thread = new Thread(() => _loop.Run(Fail)) { Name = $"Failover {_context.Self}", IsBackground = true };
         _thread.Start();
         _ = role.AcceptAsync();
         _ = WatchListenerAsync();
@@ -171,12 +172,18 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     /// <inheritdoc />
     public void OnFailed(Exception error) => _context.Inbox.Post(now =>
     {
-        _logger.MemberFailed(error);
         _context.Session.Abandon("the member failed", now);
+        Fail(error);
+    });
+
+    private void Fail(Exception error)
+    {
+        _context.Feed.Failure ??= error.Message;
+        _logger.MemberFailed(error);
         var failed = Failed;
         Failed = null;
         failed?.Invoke(error);
-    });
+    }
 
     /// <summary>Called by the log, so it must only enqueue.</summary>
     private void OnApplied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => _context.Inbox.Post(now =>

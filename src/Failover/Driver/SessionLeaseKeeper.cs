@@ -62,6 +62,9 @@ internal sealed class SessionLeaseKeeper(
         return true;
     }
 
+    /// <summary>Ends the lease of whichever session has one.</summary>
+    public void EndCurrent(string reason) => End(_session, reason);
+
     /// <summary>Ends the session's lease, and every leadership under it.</summary>
     /// <returns>False if the session had no lease.</returns>
     public bool End(SessionId session, string reason)

@@ -105,6 +105,9 @@ internal sealed class SessionRole(
         }
     }
 
+    /// <summary>Ends the lease, and with it every leadership, without involving the core.</summary>
+    public void Abandon(string reason) => leases.EndCurrent(reason);
+
     /// <summary>Ends the application's pending calls. Called when the loop ends.</summary>
     public void Stop()
     {

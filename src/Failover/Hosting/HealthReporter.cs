@@ -30,43 +30,57 @@ internal sealed class HealthReporter(
 
     private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long a check that has timed out may continue before it is cancelled, so that it can run again.</summary>
+    private static readonly TimeSpan CancellationDelay = TimeSpan.FromSeconds(30);
+
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.HealthReporter);
 
     private long? _unhealthySince;
     private bool _isReportedUnhealthy;
-    private Task<HealthReport>? _check;
+    private Task<string?>? _check;
 
     /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(settings.HealthCheckInterval, timeProvider);
-        do
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        new SupervisedLoop("health checks", CheckAsync, timeProvider, _logger)
         {
-            var started = timeProvider.GetTimestamp();
-            Evaluate(await FindProblemAsync(stoppingToken).ConfigureAwait(false), started);
+            Interval = () => settings.HealthCheckInterval,
+            StartsImmediately = true,
+        }.RunAsync(stoppingToken);
+
+    private async Task CheckAsync(CancellationToken stoppingToken)
+    {
+        var started = timeProvider.GetTimestamp();
+        var timeout = settings.UnhealthyGracePeriod > MinTimeout ? settings.UnhealthyGracePeriod : MinTimeout;
+
+        // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, so that none pile up.
+        var check = _check ??= Task.Run(() => FindProblemAsync(timeout + CancellationDelay, stoppingToken), CancellationToken.None);
+        await ((Task)check).WaitAsync(timeout, timeProvider, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stoppingToken.ThrowIfCancellationRequested();
+        if (check.IsCompleted)
+        {
+            _check = null;
+            Evaluate(await check.ConfigureAwait(false), started);
         }
-        while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false));
+        else
+        {
+            Evaluate($"the health checks did not answer within {timeout.TotalSeconds:0.###} s", started);
+        }
     }
 
-    /// <summary>Returns the current health problem, or null.</summary>
-    private async Task<string?> FindProblemAsync(CancellationToken stoppingToken)
+    /// <summary>Returns the current health problem, or null. Never throws.</summary>
+    private async Task<string?> FindProblemAsync(TimeSpan limit, CancellationToken stoppingToken)
     {
-        var timeout = settings.UnhealthyGracePeriod > MinTimeout ? settings.UnhealthyGracePeriod : MinTimeout;
+        using var timeout = new CancellationTokenSource(limit, timeProvider);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stoppingToken);
         try
         {
-            // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, not restarted.
-            _check ??= Task.Run(() => healthChecks.CheckHealthAsync(Counts, stoppingToken), stoppingToken);
-            var report = await _check.WaitAsync(timeout, timeProvider, stoppingToken).ConfigureAwait(false);
-            _check = null;
+            var report = await healthChecks.CheckHealthAsync(Counts, either.Token).ConfigureAwait(false);
             return report.Status == HealthStatus.Unhealthy ? Describe(report) : null;
         }
-        catch (TimeoutException)
+#pragma warning disable CA1031 // A check's constructor may throw anything, which makes this member unhealthy.
+        catch (Exception error)
+#pragma warning restore CA1031
         {
-            return $"the health checks did not answer within {timeout.TotalSeconds:0.###} s";
-        }
-        catch (Exception error) when (error is not OperationCanceledException || !stoppingToken.IsCancellationRequested)
-        {
-            _check = null;
             return $"the health checks failed: {error.Message}";
         }
     }

@@ -34,8 +34,8 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private readonly IReplicatedLog _log;
     private readonly CertificateCheck _trial;
     private readonly OutageMonitor _outages;
-    private readonly BackgroundLoop _checks;
-    private BackgroundLoop? _formerVoterProbes;
+    private readonly IAsyncDisposable _checks;
+    private IAsyncDisposable? _formerVoterProbes;
 
     public MemberRuntime(
         ClusterSettings settings,
@@ -96,7 +96,10 @@ internal sealed class MemberRuntime : IAsyncDisposable
             OwnProblem = () => _voter?.Disk.Problem,
             LeaseDuration = settings.Timing.Lease,
         };
-        _checks = BackgroundLoop.EverySecond(CheckAsync, _timeProvider);
+        _checks = new SupervisedLoop("member checks", CheckAsync, _timeProvider, Logger(LogCategories.MemberRuntime))
+        {
+            Interval = () => TimeSpan.FromSeconds(1),
+        }.Start();
     }
 
     public MemberDriver Driver { get; }
@@ -121,7 +124,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             if (_voter is not null)
             {
                 _ = _voter.States.RunAsync(_port.AcceptedState);
-                _formerVoterProbes = new BackgroundLoop(_voter.FormerVoters.RunAsync);
+                _formerVoterProbes = _voter.FormerVoters.Start(Logger(LogCategories.MemberRuntime));
                 _metrics.LogSize = MeasureLog;
             }
         }

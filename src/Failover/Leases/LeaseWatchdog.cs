@@ -36,9 +36,17 @@ internal sealed class LeaseWatchdog : IDisposable
     {
         _timeProvider = timeProvider;
         _logger = logger ?? NullLogger.Instance;
-        _thread = new Thread(Run) { IsBackground = true, Name = "Failover lease watchdog", Priority = ThreadPriority.AboveNormal };
+        _thread = new Thread(() => Call(Run))
+        {
+            IsBackground = true,
+            Name = "Failover lease watchdog",
+            Priority = ThreadPriority.AboveNormal,
+        };
         _thread.Start();
     }
+
+    /// <summary>Called after an exception on the watchdog's thread. A deadline may have been missed, so the member must fail.</summary>
+    public Action<Exception>? Failed { get; set; }
 
     /// <summary>The total time by which the thread has overslept, which shows that the whole process was paused.</summary>
     public TimeSpan TotalDelay
@@ -158,7 +166,7 @@ internal sealed class LeaseWatchdog : IDisposable
             var now = _timeProvider.GetTimestamp();
             _deadlines.RemoveAll(deadline =>
             {
-                if (deadline.Due() is not { } timestamp)
+                if (ReadDue(deadline, due) is not { } timestamp)
                 {
                     return true;
                 }
@@ -181,18 +189,37 @@ internal sealed class LeaseWatchdog : IDisposable
         }
     }
 
-    private void Call(Action onDue)
+#pragma warning disable CA1031 // The other deadlines are still enforced while the member fails.
+    private long? ReadDue(Deadline deadline, List<Action> due)
     {
         try
         {
-            onDue();
+            return deadline.Due();
         }
-#pragma warning disable CA1031 // The watchdog must survive any exception from a callback.
         catch (Exception error)
-#pragma warning restore CA1031
         {
-            _logger.WatchdogCallbackFailed(error);
+            due.Add(() => Fail(error));
+            return null;
         }
+    }
+
+    private void Call(Action action)
+    {
+        try
+        {
+            action();
+        }
+        catch (Exception error)
+        {
+            Fail(error);
+        }
+    }
+#pragma warning restore CA1031
+
+    private void Fail(Exception error)
+    {
+        Failed?.Invoke(error);
+        _logger.WatchdogCallbackFailed(error);
     }
 
     private readonly record struct Deadline(Func<long?> Due, Action OnDue, bool OutlivesHost);

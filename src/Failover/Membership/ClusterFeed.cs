@@ -47,6 +47,13 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     }
 
+    /// <inheritdoc cref="Operations.IFailoverOperations.Failure"/>
+    public string? Failure
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Completes at the next change. Get it before reading the state, so that no change is missed.</summary>
     public Task NextChange
     {

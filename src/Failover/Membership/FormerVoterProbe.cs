@@ -1,7 +1,9 @@
 using System.Net;
 using Failover.Configuration;
+using Failover.Diagnostics;
 using Failover.Storage;
 using Failover.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Membership;
 
@@ -18,17 +20,20 @@ internal sealed class FormerVoterProbe(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>Runs until it is cancelled; returns at once if this member was never recovered.</summary>
-    public async Task RunAsync(CancellationToken stopping)
+    private string[]? _former;
+
+    /// <summary>Starts the probes, which do nothing if this member was never recovered.</summary>
+    public IAsyncDisposable Start(ILogger logger) => new SupervisedLoop("former voter probes", ProbeAllAsync, timeProvider, logger)
     {
-        var former = store.ReadFormerVoters();
-        while (former.Length > 0)
-        {
-            var current = voters.Value.Members.Values.Select(EndPointText.Format);
-            await Task.WhenAll(former.Except(current).Select(address => ProbeAsync(address, stopping)))
-                .ConfigureAwait(false);
-            await Task.Delay(Interval, timeProvider, stopping).ConfigureAwait(false);
-        }
+        Interval = () => Interval,
+        StartsImmediately = true,
+    }.Start();
+
+    private Task ProbeAllAsync(CancellationToken stopping)
+    {
+        _former ??= store.ReadFormerVoters();
+        var current = voters.Value.Members.Values.Select(EndPointText.Format);
+        return Task.WhenAll(_former.Except(current).Select(address => ProbeAsync(address, stopping)));
     }
 
     private async Task ProbeAsync(string address, CancellationToken stopping)

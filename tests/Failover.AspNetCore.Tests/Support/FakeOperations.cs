@@ -21,6 +21,8 @@ internal sealed class FakeOperations : IFailoverOperations
     /// <summary>The notes of refusals.</summary>
     public IEnumerable<OperatorCommand.NoteRefusal> Refusals => Asked.OfType<OperatorCommand.NoteRefusal>();
 
+    public string? Failure { get; set; }
+
     /// <summary>How commands end.</summary>
     public Func<OperatorCommand, OperatorResult> Answer { get; set; } =
         command => new OperatorResult(command.By.Key, OperatorOutcome.Done, "done", command.About, 8) { IsDryRun = command.DryRun };

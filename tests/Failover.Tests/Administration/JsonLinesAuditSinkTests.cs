@@ -1,3 +1,4 @@
+using System.Text;
 using Failover.Administration;
 using Failover.Audit;
 
@@ -45,15 +46,17 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(40)]
-    public async Task A_truncated_line_is_removed(int missing)
+    [InlineData(2, 0)]
+    [InlineData(40, 0)]
+    [InlineData(40, 100)]
+    public async Task A_truncated_line_is_removed(int missing, int zeros)
     {
         var sink = new JsonLinesAuditSink(FileName);
         await sink.WriteAsync([Record(1), Record(2)], Cancelled);
         using (var file = new FileStream(FileName, FileMode.Open))
         {
             file.SetLength(file.Length - missing);
+            file.SetLength(file.Length + zeros);
         }
 
         Assert.Equal(1, await sink.ReadLastNumberAsync(Cancelled));
@@ -73,6 +76,58 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
 
         Assert.Contains($"Line 2 of the audit file '{FileName}'", error.Message, StringComparison.Ordinal);
         Assert.Equal(3, File.ReadLines(FileName).Count());
+    }
+
+    [Theory]
+    [InlineData("{0}\r\n{1}\r\n")]
+    [InlineData("\uFEFF{0}\r\n{1}")]
+    [InlineData("{0}\n{1}")]
+    [InlineData("{0}\r{1}\r")]
+    [InlineData("\n{0} \n\n\t{1}\n\n  ")]
+    public async Task A_file_that_an_editor_saved_loses_nothing(string format)
+    {
+        var sink = new JsonLinesAuditSink(FileName);
+        await sink.WriteAsync([Record(1), Record(2)], Cancelled);
+        var saved = Encoding.UTF8.GetBytes(string.Format(null, format, File.ReadAllLines(FileName)));
+        File.WriteAllBytes(FileName, saved);
+
+        Assert.Equal(2, await sink.ReadLastNumberAsync(Cancelled));
+        await sink.WriteAsync([Record(3)], Cancelled);
+
+        Assert.Equal(3, await sink.ReadLastNumberAsync(Cancelled));
+        Assert.Equal(saved, File.ReadAllBytes(FileName)[..saved.Length]);
+        Assert.Equal(3, File.ReadLines(FileName).Count(line => !string.IsNullOrWhiteSpace(line)));
+    }
+
+    [Theory]
+    [InlineData("a note")]
+    [InlineData("null")]
+    [InlineData("{\"note\":1}")]
+    [InlineData("{\"number\":2\n")]
+    public async Task A_last_line_that_no_crash_has_truncated_is_reported_and_kept(string line)
+    {
+        var sink = new JsonLinesAuditSink(FileName);
+        await sink.WriteAsync([Record(1)], Cancelled);
+        File.AppendAllText(FileName, line);
+
+        await Assert.ThrowsAsync<InvalidDataException>(async () => await sink.ReadLastNumberAsync(Cancelled));
+
+        Assert.EndsWith(line, File.ReadAllText(FileName), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_UTF16_file_is_reported_and_kept()
+    {
+        var sink = new JsonLinesAuditSink(FileName);
+        await sink.WriteAsync([Record(1)], Cancelled);
+        File.WriteAllText(FileName, File.ReadAllText(FileName), Encoding.Unicode);
+        var saved = File.ReadAllBytes(FileName);
+
+        var error = await Assert.ThrowsAsync<InvalidDataException>(async () => await sink.ReadLastNumberAsync(Cancelled));
+        await Assert.ThrowsAsync<InvalidDataException>(async () => await sink.WriteAsync([Record(2)], Cancelled));
+
+        Assert.Contains("Save it as UTF-8", error.Message, StringComparison.Ordinal);
+        Assert.Equal(saved, File.ReadAllBytes(FileName));
     }
 
     private static AuditRecord Record(long number) => new()

@@ -109,7 +109,7 @@ public sealed class WebhookReceiverTests
         Assert.Contains("Nobody leads", await server.NextAsync(), StringComparison.Ordinal);
         Assert.Contains("over", await server.NextAsync(), StringComparison.Ordinal);
         await stopping.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        await running.SoonAsync();
     }
 
     [Theory]

@@ -19,19 +19,19 @@ public sealed class ChannelTableTests
 
         // The loop is busy, so inputs are read but not completed. The one extra input is either the backpressure wait or the end of the
         // channel.
-        List<Input> inputs = [];
+        Queue<Input> inputs = [];
         while (inputs.Count <= channel.Read)
         {
             inbox.Take(inputs, timeout: null);
         }
 
         Assert.InRange(channel.Read, 1, Messages / 10);
-        inputs.ForEach(input => input.Handle(default));
+        inputs.ToList().ForEach(input => input.Handle(default));
         while (!closed)
         {
             inputs.Clear();
             inbox.Take(inputs, timeout: null);
-            inputs.ForEach(input => input.Handle(default));
+            inputs.ToList().ForEach(input => input.Handle(default));
         }
 
         Assert.Equal(Messages, received);

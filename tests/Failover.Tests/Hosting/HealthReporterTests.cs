@@ -18,6 +18,8 @@ public sealed class HealthReporterTests : IAsyncDisposable
     private ServiceProvider? _provider;
     private Func<CancellationToken, Task<HealthCheckResult>> _check = _ => Task.FromResult(HealthCheckResult.Healthy());
 
+    private HealthReporter Reporter => _provider!.GetServices<IHostedService>().OfType<HealthReporter>().Single();
+
     [Fact]
     public async Task Failing_longer_than_the_grace_period_is_reported_and_so_is_the_recovery()
     {
@@ -87,6 +89,40 @@ public sealed class HealthReporterTests : IAsyncDisposable
         Assert.Equal("unhealthy: the health checks did not answer within 10 s", await _driver.NextAsync());
         await _time.PassAsync(TimeSpan.FromSeconds(10));
         Assert.Equal(0, called.CurrentCount);
+        await Reporter.StopAsync(TestContext.Current.CancellationToken).SoonAsync();
+    }
+
+    [Fact]
+    public async Task A_check_that_hangs_until_it_is_cancelled_runs_again()
+    {
+        var calls = 0;
+        _check = async cancellation =>
+        {
+            await Task.Delay(Interlocked.Increment(ref calls) == 1 ? Timeout.InfiniteTimeSpan : TimeSpan.Zero, _time, cancellation);
+            return HealthCheckResult.Healthy();
+        };
+        await StartAsync(builder => builder.UseHealthChecks(), firstCheckEnds: false);
+        await Eventually.TrueAsync(() => calls == 1);
+
+        await _time.PassAsync(TimeSpan.FromSeconds(10));
+
+        Assert.StartsWith("unhealthy", await _driver.NextAsync(), StringComparison.Ordinal);
+        Assert.Equal("healthy", await NextWhileTimePassesAsync());
+    }
+
+    [Fact]
+    public async Task A_check_whose_constructor_timed_out_runs_again()
+    {
+        var isDown = true;
+        await StartAsync(
+            builder => builder.UseHealthChecks("database").Services.AddHealthChecks().Add(new HealthCheckRegistration(
+                "database", _ => Volatile.Read(ref isDown) ? throw new TimeoutException() : new HealthyCheck(), null, ["database"])),
+            firstCheckEnds: false);
+
+        Assert.StartsWith("unhealthy", await NextWhileTimePassesAsync(), StringComparison.Ordinal);
+        Volatile.Write(ref isDown, false);
+
+        Assert.Equal("healthy", await NextWhileTimePassesAsync());
     }
 
     [Fact]
@@ -148,8 +184,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
         build(services.AddFailover());
         services.AddSingleton<IMemberDriver>(_driver);
         _provider = services.BuildServiceProvider();
-        var reporter = _provider.GetServices<IHostedService>().OfType<HealthReporter>().Single();
-        await reporter.StartAsync(TestContext.Current.CancellationToken);
+        await Reporter.StartAsync(TestContext.Current.CancellationToken);
         if (firstCheckEnds)
         {
             await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
@@ -161,5 +196,18 @@ public sealed class HealthReporterTests : IAsyncDisposable
     {
         _time.Advance(Interval);
         await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+    }
+
+    private async Task<string> NextWhileTimePassesAsync()
+    {
+        var next = _driver.NextAsync();
+        await _time.DoneAsync(next, Interval);
+        return await next;
+    }
+
+    private sealed class HealthyCheck : IHealthCheck
+    {
+        public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
+            Task.FromResult(HealthCheckResult.Healthy());
     }
 }

@@ -86,15 +86,19 @@ public sealed class LeaseWatchdogTests
         Assert.True(lease.IsEndNotified);
     }
 
-    [Fact]
-    public async Task A_callback_that_throws_does_not_stop_the_watch()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_callback_that_throws_fails_the_member_and_does_not_stop_the_watch(bool throwsWhenPolled)
     {
-        using var watchdog = new LeaseWatchdog(_time);
-        var reached = new TaskCompletionSource();
-        watchdog.Watch(() => _time.GetTimestamp(), () => throw new InvalidOperationException("broken"));
+        var failed = new TaskCompletionSource<Exception>();
+        using var watchdog = new LeaseWatchdog(_time) { Failed = failed.SetResult };
+        var (reached, error) = (new TaskCompletionSource(), new InvalidOperationException("broken"));
+        watchdog.Watch(() => throwsWhenPolled ? throw error : _time.GetTimestamp(), () => throw error);
         watchdog.Watch(() => _time.GetTimestamp(), reached.SetResult);
 
         await reached.Task.SoonAsync();
+        Assert.Same(error, await failed.Task.SoonAsync());
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Failover.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Administration;
@@ -6,6 +7,12 @@ namespace Failover.Administration;
 /// <summary>Delivers alerts to one receiver in order, so that a resolution never arrives before its alert.</summary>
 internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver receiver, TimeProvider time, ILogger logger)
 {
+    /// <summary>Enough for an alert and its resolution in each of 10,000 elections. On overflow, the oldest alerts are dropped.</summary>
+    public const int MaxWaiting = 20_000;
+
+    /// <summary>The startup check is retried for about 30 s, because the network may not be up yet.</summary>
+    private const int MaxCheckRetries = 5;
+
     /// <summary>How long an alert is retried. A network that failed along with the leader may have recovered by then.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
@@ -15,55 +22,79 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     /// <summary>The maximum Retry-After delay that is honored.</summary>
     private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromHours(1);
 
-    private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateUnbounded<(Alert, long)>();
+    private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateBounded<(Alert Alert, long Since)>(
+        new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.DropOldest },
+        dropped => logger.AlertLost(receiver.Name, $"{MaxWaiting} newer alerts are waiting", dropped.Alert.Text));
+
+    /// <summary>The alert whose delivery has begun, and its next attempt.</summary>
+    private Attempt? _next;
 
     public void Post(Alert alert) => _waiting.Writer.TryWrite((alert, time.GetTimestamp()));
 
     /// <summary>Delivers queued alerts until cancelled.</summary>
     public async Task RunAsync(CancellationToken stoppingToken)
     {
-        await foreach (var (alert, since) in _waiting.Reader.ReadAllAsync(stoppingToken).ConfigureAwait(false))
+        await new SupervisedLoop($"alert {receiver.Kind}", SendNextAsync, time, logger) { WaitForWork = WaitAsync }
+            .RunAsync(stoppingToken).ConfigureAwait(false);
+        if (_waiting.Reader.Count + (_next is null ? 0 : 1) is > 0 and var count)
         {
-            await DeliverAsync(alert, since, stoppingToken).ConfigureAwait(false);
+            logger.AlertsNotDelivered(receiver.Name, count);
         }
     }
 
-    /// <summary>
-    /// Logs a warning if the receiver is unusable. Transient problems, such as a network that is not up yet, are retried for about 30 s.
-    /// </summary>
-    public async Task CheckAsync(CancellationToken stoppingToken)
+    /// <summary>Logs a warning if the receiver is unusable.</summary>
+    public Task CheckAsync(CancellationToken stoppingToken)
     {
-        for (var attempt = 0; await receivers.CheckAsync(receiver, stoppingToken).ConfigureAwait(false) is { } problem; attempt++)
+        var (retries, isDone) = (0, false);
+        return new SupervisedLoop($"alert {receiver.Kind} check", TryAsync, time, logger)
         {
-            if (!problem.IsTransient || attempt == 5)
+            StartsImmediately = true,
+            WaitForWork = async token => !isDone && await DelayAsync(DelayAfter(retries++, retryAfter: null), token).ConfigureAwait(false),
+        }.RunAsync(stoppingToken);
+
+        async Task TryAsync(CancellationToken token)
+        {
+            var problem = await receivers.CheckAsync(receiver, token).ConfigureAwait(false);
+            isDone = problem is not { IsTransient: true } || retries >= MaxCheckRetries;
+            if (isDone && problem is not null)
             {
                 logger.AlertsWouldBeLost(receiver.Name, problem.Text);
-                return;
             }
-
-            await Task.Delay(RetryDelays[attempt], time, stoppingToken).ConfigureAwait(false);
         }
     }
 
-    private async Task DeliverAsync(Alert alert, long since, CancellationToken stoppingToken)
+    private ValueTask<bool> WaitAsync(CancellationToken stoppingToken) =>
+        _next is null ? _waiting.Reader.WaitToReadAsync(stoppingToken) : DelayAsync(_next.Delay, stoppingToken);
+
+    private async ValueTask<bool> DelayAsync(TimeSpan delay, CancellationToken stoppingToken)
     {
-        for (var attempt = 0; ; attempt++)
+        await Task.Delay(delay, time, stoppingToken).ConfigureAwait(false);
+        return true;
+    }
+
+    private async Task SendNextAsync(CancellationToken stoppingToken)
+    {
+        if (_next is null)
         {
-            if (await receivers.SendAsync(receiver, alert, stoppingToken).ConfigureAwait(false) is not { } problem)
-            {
-                logger.AlertTold(receiver.Name, alert.Text);
-                return;
-            }
+            var (first, since) = await _waiting.Reader.ReadAsync(stoppingToken).ConfigureAwait(false);
+            _next = new Attempt(first, since, Number: 0, TimeSpan.Zero);
+        }
 
-            var delay = DelayAfter(attempt, problem.RetryAfter);
-            if (!problem.IsTransient || time.GetElapsedTime(since) > Limit)
-            {
-                logger.AlertLost(receiver.Name, problem.Text, alert.Text);
-                return;
-            }
-
-            logger.AlertDelayed(receiver.Name, problem.Text, delay.TotalSeconds);
-            await Task.Delay(delay, time, stoppingToken).ConfigureAwait(false);
+        var attempt = _next;
+        var problem = await receivers.SendAsync(receiver, attempt.Alert, stoppingToken).ConfigureAwait(false);
+        _next = null;
+        if (problem is null)
+        {
+            logger.AlertTold(receiver.Name, attempt.Alert.Text);
+        }
+        else if (!problem.IsTransient || time.GetElapsedTime(attempt.Since) > Limit)
+        {
+            logger.AlertLost(receiver.Name, problem.Text, attempt.Alert.Text);
+        }
+        else
+        {
+            _next = attempt with { Number = attempt.Number + 1, Delay = DelayAfter(attempt.Number, problem.RetryAfter) };
+            logger.AlertDelayed(receiver.Name, problem.Text, _next.Delay.TotalSeconds);
         }
     }
 
@@ -72,4 +103,6 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
         var own = RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)];
         return retryAfter is not { } requested || requested <= own ? own : requested < MaxRetryAfter ? requested : MaxRetryAfter;
     }
+
+    private sealed record Attempt(Alert Alert, long Since, int Number, TimeSpan Delay);
 }

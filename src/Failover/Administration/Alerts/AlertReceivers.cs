@@ -78,11 +78,16 @@ internal sealed class AlertReceivers : IDisposable
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            return await attempt(linked.Token).ConfigureAwait(false);
+            // A receiver that ignores its token is abandoned. One that observes it gets the time to clean up, such as to end a process.
+            var token = linked.Token;
+            return await Task.Run(() => attempt(token), token)
+                .WaitAsync(AttemptTimeout + SupervisedLoop.StopTimeout, _time, CancellationToken.None).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
-            return new AlertProblem($"no response within {AttemptTimeout.TotalSeconds} s");
+            return new AlertProblem(timeout.IsCancellationRequested
+                ? $"no response within {AttemptTimeout.TotalSeconds} s"
+                : $"{error.GetType().Name}: {AlertProblem.Quote(error.Message)}");
         }
     }
 }

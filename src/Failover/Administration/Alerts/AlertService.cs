@@ -30,19 +30,16 @@ internal sealed class AlertService(
         }
 
         AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
-        var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
-        await Task.WhenAll([WatchAsync(deliveries, stoppingToken), .. running]).ConfigureAwait(false);
-    }
-
-    private async Task WatchAsync(AlertDelivery[] deliveries, CancellationToken stoppingToken)
-    {
         var alerts = options.Value.Alerts;
         var watch = new AlertWatch(alerts.NobodyLeadsFor);
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var began = time.GetTimestamp();
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false))
+        var watching = new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }.RunAsync(stoppingToken);
+        var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
+        await Task.WhenAll([watching, .. running]).ConfigureAwait(false);
+
+        Task EvaluateAsync(CancellationToken cancellationToken)
         {
             var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
             foreach (var alert in watch.Evaluate(status, now, feed.Abandonment)
@@ -51,6 +48,8 @@ internal sealed class AlertService(
             {
                 Array.ForEach(deliveries, delivery => delivery.Post(alert));
             }
+
+            return Task.CompletedTask;
         }
     }
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using Failover.Audit;
@@ -8,7 +7,10 @@ using Failover.Storage;
 namespace Failover.Administration;
 
 /// <summary>Appends the audit trail to a file, one JSON object per line, and flushes it to disk.</summary>
-/// <remarks>A line truncated by a crash is removed at the next start, and its record is written again.</remarks>
+/// <remarks>
+/// A line truncated by a crash is removed at the next start, and its record is written again. Nothing else is ever removed. An editor may
+/// have added a byte order mark or blank lines, changed the line endings, or dropped the last one.
+/// </remarks>
 internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 {
     /// <summary>Flushes the file to the disk. Tests replace it.</summary>
@@ -21,25 +23,56 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
             return 0;
         }
 
-        var last = 0L;
-        long length = 0;
-        var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
+        var file = Open(FileMode.Open);
         await using var fileDisposal = file.ConfigureAwait(false);
-        await foreach (var line in ReadLinesAsync(file, cancellationToken).ConfigureAwait(false))
+        if (!file.CanSeek)
         {
-            (last, length) = (line.Number, line.End);
+            return 0;
         }
 
-        file.SetLength(length);
+        RequireUtf8(file);
+        using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        var last = 0L;
+        for (var number = 1L; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
+        {
+            try
+            {
+                last = string.IsNullOrWhiteSpace(line)
+                    ? last
+                    : (JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord) ?? throw new JsonException()).Number;
+            }
+            catch (JsonException error)
+            {
+                if (reader.Peek() >= 0 || !IsTruncated(line) || FindLastLine(file) is var start && start == file.Length)
+                {
+                    throw new InvalidDataException(
+                        $"Line {number} of the audit file '{path}' is not an audit record. Correct it, or move the file elsewhere. " +
+                        "A new file will be created with the records that the cluster still retains.",
+                        error);
+                }
+
+                file.SetLength(start);
+                break;
+            }
+        }
+
         return last;
     }
 
     public async ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken)
     {
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
+        var file = Open(FileMode.OpenOrCreate);
         await using var fileDisposal = file.ConfigureAwait(false);
         var before = file.CanSeek ? file.Length : 0;
+        if (before > 0)
+        {
+            RequireUtf8(file);
+            var isTerminated = FindLastLine(file) == before;
+            file.Position = before;
+            file.Write(isTerminated ? [] : "\n"u8);
+        }
+
         foreach (var record in records)
         {
             await JsonSerializer.SerializeAsync(file, record, FailoverJson.Default.AuditRecord, cancellationToken).ConfigureAwait(false);
@@ -62,36 +95,46 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         }
     }
 
-    /// <summary>Returns the record number and end offset of each complete line.</summary>
-    private async IAsyncEnumerable<(long Number, long End)> ReadLinesAsync(
-        Stream file,
-        [EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>Whether a line is the beginning of a JSON object. After a power loss, zeros may replace what was not written.</summary>
+    private static bool IsTruncated(string line)
     {
-        using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
-        for (long position = 0, number = 1; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
+        var text = line.TrimEnd('\0');
+        var json = new Utf8JsonReader(Encoding.UTF8.GetBytes(text), isFinalBlock: false, default);
+        try
         {
-            position += Encoding.UTF8.GetByteCount(line) + 1;
-            if (position > file.Length)
-            {
-                yield break;
-            }
-
-            yield return (NumberOf(line, number), position);
+            return text.Length == 0 || (json.Read() && json.TokenType == JsonTokenType.StartObject && !json.TrySkip());
+        }
+        catch (JsonException)
+        {
+            return false;
         }
     }
 
-    private long NumberOf(string line, long number)
+    /// <summary>Returns the offset after the last line break.</summary>
+    private static long FindLastLine(FileStream file)
     {
-        try
+        var start = file.Length;
+        for (; start > 0; start--)
         {
-            return JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord)!.Number;
+            file.Position = start - 1;
+            if (file.ReadByte() is '\n' or '\r')
+            {
+                break;
+            }
         }
-        catch (JsonException error)
+
+        return start;
+    }
+
+    private FileStream Open(FileMode mode) => new(path, mode, FileAccess.ReadWrite, FileShare.Read);
+
+    private void RequireUtf8(FileStream file)
+    {
+        if ((file.ReadByte(), file.ReadByte()) is (0xFF, 0xFE) or (0xFE, 0xFF))
         {
-            throw new InvalidDataException(
-                $"Line {number} of the audit file '{path}' is not an audit record. Move the file elsewhere. " +
-                "A new file will be created with the records that the cluster still retains.",
-                error);
+            throw new InvalidDataException($"The audit file '{path}' was saved as UTF-16. Save it as UTF-8, or move it elsewhere.");
         }
+
+        file.Position = 0;
     }
 }

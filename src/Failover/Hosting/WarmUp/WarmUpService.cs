@@ -43,19 +43,28 @@ internal sealed class WarmUpService(
             return;
         }
 
+        using var done = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
+        var index = feed.State.Index;
+        await new SupervisedLoop("warm-up", PollAsync, TimeProvider.System, _logger) { Interval = () => PollInterval }
+            .RunAsync(done.Token).ConfigureAwait(false);
+
+        async Task PollAsync(CancellationToken cancellationToken)
+        {
+            var previous = index;
+            index = feed.State.Index;
+            if (lease.Value is { } session && index == previous)
+            {
+                await TryOnceAsync(session, cancellationToken).ConfigureAwait(false);
+                await done.CancelAsync().ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async Task TryOnceAsync(SessionLease session, CancellationToken stoppingToken)
+    {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         try
         {
-            long index;
-            SessionLease? session;
-            do
-            {
-                index = feed.State.Index;
-                await Task.Delay(PollInterval, TimeProvider.System, stoppingToken).ConfigureAwait(false);
-                session = lease.Value;
-            }
-            while (session is null || feed.State.Index != index);
-
             if (Interlocked.Exchange(ref IsDone, 1) == 0)
             {
                 limit.CancelAfter(Limit);
@@ -63,7 +72,7 @@ internal sealed class WarmUpService(
                     .ConfigureAwait(false);
             }
         }
-#pragma warning disable CA1031 // The only consequence is that the next failover takes a few milliseconds longer.
+#pragma warning disable CA1031 // Not retried, because the only consequence is that the next failover takes a few milliseconds longer.
         catch (Exception error)
 #pragma warning restore CA1031
         {

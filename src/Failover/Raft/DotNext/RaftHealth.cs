@@ -34,36 +34,31 @@ internal sealed class RaftHealth(
     /// <summary>Long enough for another voter to open its log and connect.</summary>
     private static readonly TimeSpan UnreachableWarningDelay = TimeSpan.FromSeconds(5);
 
+    private readonly long _began = time.GetTimestamp();
     private int _timesTooFar;
     private bool _wasUnreachable;
 
-    /// <summary>Runs until <paramref name="stopping"/> is cancelled, or until it has reported that Raft has stopped permanently.</summary>
-    public async Task RunAsync(CancellationToken stopping)
+    public IAsyncDisposable Start() => new SupervisedLoop("Raft health", _ => CheckAsync(), time, logger)
     {
-        using var timer = new PeriodicTimer(settings.Timing.UpperElectionTimeout, time);
-        var began = time.GetTimestamp();
-        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        Interval = () => node.Leader is not null && StableInterval > settings.Timing.UpperElectionTimeout
+            ? StableInterval
+            : settings.Timing.UpperElectionTimeout,
+    }.Start();
+
+    private async Task CheckAsync()
+    {
+        if ((Diagnose() ?? await FindLogFailureAsync().ConfigureAwait(false)) is { } error)
         {
-            if ((Diagnose() ?? await FindLogFailureAsync().ConfigureAwait(false)) is { } error)
-            {
-                fail(error);
-                return;
-            }
+            fail(error);
+            return;
+        }
 
-            AdaptTimeouts(time.GetElapsedTime(began));
-            WarnIfFarApart();
-            WarnIfUnreachable();
-            foreach (var link in links.Values)
-            {
-                link.RefreshRoundTrip();
-            }
-
-            var upper = settings.Timing.UpperElectionTimeout;
-            var interval = node.Leader is not null && StableInterval > upper ? StableInterval : upper;
-            if (timer.Period != interval)
-            {
-                timer.Period = interval;
-            }
+        AdaptTimeouts(time.GetElapsedTime(_began));
+        WarnIfFarApart();
+        WarnIfUnreachable();
+        foreach (var link in links.Values)
+        {
+            link.RefreshRoundTrip();
         }
     }
 

@@ -250,8 +250,8 @@ internal sealed class RaftLog : IReplicatedLog
         Add(new RaftServer(_port, node, inbound));
         heartbeats.Wake();
         var health = new RaftHealth(node, storage, _settings, voters, _backoff, links, inbound, _failure.Report, _logger, _time);
-        Add(new BackgroundLoop(health.RunAsync));
-        Add(new BackgroundLoop(new EpochAnnouncer(_epochs, _settings, _probe, _time).RunAsync));
+        Add(health.Start());
+        Add(new EpochAnnouncer(_epochs, _settings, _probe).Start(_time, _logger));
 
         bool IsReachable() => _port.IsReachable && !timer.Timeouts.IsQuorumLost(inbound.MissingFor);
 

@@ -1,4 +1,6 @@
 using Failover.Configuration;
+using Failover.Diagnostics;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Storage;
 
@@ -9,24 +11,18 @@ namespace Failover.Storage;
 /// Every handshake carries storage epochs, but in a stable cluster the next one may be days away. Until then, a rollback of this member's
 /// directory would go undetected.
 /// </remarks>
-internal sealed class EpochAnnouncer(
-    EpochRegistry epochs,
-    ConsensusSettings settings,
-    Func<string, CancellationToken, Task> probe,
-    TimeProvider time)
+internal sealed class EpochAnnouncer(EpochRegistry epochs, ConsensusSettings settings, Func<string, CancellationToken, Task> probe)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
-    /// <summary>Runs until <paramref name="stopping"/> is cancelled.</summary>
-    public async Task RunAsync(CancellationToken stopping)
+    public IAsyncDisposable Start(TimeProvider time, ILogger logger) =>
+        new SupervisedLoop("storage epoch announcements", AnnounceAsync, time, logger) { Interval = () => Interval }.Start();
+
+    private async Task AnnounceAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        foreach (var member in epochs.FindUnacknowledged(settings.Members.Keys))
         {
-            foreach (var member in epochs.FindUnacknowledged(settings.Members.Keys))
-            {
-                await probe(member, stopping).ConfigureAwait(false);
-            }
+            await probe(member, stopping).ConfigureAwait(false);
         }
     }
 }
