@@ -7,6 +7,7 @@ export CI=true DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 export FAILOVER_TEST_PACKAGES=${FAILOVER_TEST_PACKAGES:-1}
 
 status=0
+wine_passed=0 wine_failed=0 wine_skipped=0
 scratch=$(mktemp -d)
 
 clean_up() {
@@ -34,6 +35,8 @@ install_tools() {
     prometheus jq                     # the alert rules and the alert guide
     haproxy                           # the load balancer configuration
     python3 flake8 mypy               # the Python sample and its linters
+    wine wine64                       # the Windows build
+    gcc-mingw-w64-x86-64-win32        # its native host
   )
   for package in "${packages[@]}"; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
@@ -71,6 +74,13 @@ set_up() {
   step start_mariadb
 }
 
+# The demo and the fastest tests on the Windows build. The time limits only detect hangs.
+test_under_wine() {
+  step wine_run 8 start Demo
+  step wine_run 5 test Failover.Core.Tests
+  step wine_run 8 test Failover.AspNetCore.Tests
+}
+
 # Tests what was built before. $1 is the number of minutes after which a silent test counts as hung.
 run_tests() {
   local command
@@ -79,6 +89,31 @@ run_tests() {
   echo "${command[*]}"
   "${command[@]}" --no-build --results-directory "$scratch/results" --hangdump --hangdump-type Mini --hangdump-timeout "$1m" 2>&1 |
     tee "$scratch/log"
+}
+
+# wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project. A program counts as one test.
+wine_run() {
+  local minutes=$1 result=0 total errors failed skipped
+  shift
+  if [ "$(id -u)" -ne 0 ] && ! hash wine x86_64-w64-mingw32-gcc 2>/dev/null; then
+    echo "skipped: requires the packages wine, wine64 and gcc-mingw-w64-x86-64-win32"
+    wine_skipped=$((wine_skipped + 1))
+    return 0
+  fi
+
+  timeout --signal KILL "${minutes}m" .ci/wine/run "$@" </dev/null 2>&1 | tee "$scratch/wine" || result=1
+  read -r total errors failed skipped < <(
+    sed -n 's/.*Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\).*/\1 \2 \3 \4/p' "$scratch/wine")
+  if [ "$1" = test ] && [ "${total:-0}" -eq 0 ]; then
+    echo "no test results were found"
+    result=1
+  fi
+
+  if [ "${total:-0}" -eq 0 ]; then total=1 errors=0 failed=$result skipped=0; fi
+  wine_passed=$((wine_passed + total - failed - skipped))
+  wine_skipped=$((wine_skipped + skipped))
+  wine_failed=$((wine_failed + (failed + errors > 0 ? failed + errors : result)))
+  return "$result"
 }
 
 count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null | tail -n 1; }
@@ -92,6 +127,8 @@ finish() {
     passed=0 failed=1
   fi
 
+  passed=$((passed + wine_passed)) failed=$((failed + wine_failed)) skipped=$((${skipped:-0} + wine_skipped))
+
   # The test summary counts only tests that ended.
   if hung=$(cat "$scratch"/results/*_hang.log 2>/dev/null); then
     printf '\nthese tests hung:\n%s\n' "$hung"
@@ -104,7 +141,7 @@ finish() {
     echo "a step failed: see above"
   fi
 
-  if [ "${skipped:-0}" -gt 0 ]; then
+  if [ "$skipped" -gt 0 ]; then
     echo "$passed passed, $failed failed, $skipped skipped"
   else
     echo "$passed passed, $failed failed"
