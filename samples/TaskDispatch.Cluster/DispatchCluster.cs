@@ -13,6 +13,7 @@ public sealed class DispatchCluster : IAsyncDisposable
     private readonly Dictionary<string, HttpClient> _clients;
     private readonly List<ReservedPort> _ports = [];
     private readonly ConcurrentDictionary<string, MemberProcess> _members = new();
+    private readonly ConcurrentBag<(MemberProcess Process, Task Closed)> _outputs = [];
     private readonly Dictionary<string, LinkProxy> _proxies = [];
     private readonly string[] _settings;
 
@@ -139,7 +140,7 @@ public sealed class DispatchCluster : IAsyncDisposable
                 }
             },
             _places[name].Surroundings with { WindowsStopLine = program is null ? EndWithParent.StopLine : null });
-        _ = CloseAsync(process, writer, () => proxy?.Close(generation));
+        _outputs.Add((process, CloseAsync(process, writer, () => proxy?.Close(generation))));
         return process;
     }
 
@@ -230,6 +231,9 @@ public sealed class DispatchCluster : IAsyncDisposable
             await member.DisposeAsync();
         }
 
+        // Windows cannot delete an output file that is still open.
+        await Task.WhenAll(_outputs.Where(output => output.Process.HasExited).Select(output => output.Closed))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var proxy in _proxies.Values)
         {
             proxy.Dispose();

@@ -19,7 +19,7 @@ internal static class RaftCheckpointFile
             return null;
         }
 
-        var content = File.ReadAllBytes(path);
+        var content = DurableFile.Read(path);
         return content.Length == Length && BinaryPrimitives.ReadUInt32LittleEndian(content) == Version
             ? (BinaryPrimitives.ReadInt64LittleEndian(content.AsSpan(4)), BinaryPrimitives.ReadInt64LittleEndian(content.AsSpan(12)))
             : null;
