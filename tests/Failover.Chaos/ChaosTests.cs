@@ -24,7 +24,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
     [MemberData(nameof(Groups))]
     public async Task All_invariants_hold_under(string faults)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Fault injection requires POSIX signals.");
+        Requires.Linux("the namespaces, mounts and /proc files that the faults and checks use");
         FaultGroup[] groups = [.. faults.Split(", ").Select(Enum.Parse<FaultGroup>)];
         var group = groups[0];
         Assert.SkipWhen(Nemeses.SkipReason(group) is not null, Nemeses.SkipReason(group) ?? "");

@@ -14,7 +14,12 @@ internal static class DotNet
     public static Task<string> RunAsync(string directory, params string[] arguments) => RunProgramAsync(Host, directory, arguments);
 
     /// <summary>Runs a program that was built or installed, under this SDK's runtime.</summary>
-    public static async Task<string> RunProgramAsync(string program, string directory, params string[] arguments)
+    public static Task<string> RunProgramAsync(string program, string directory, params string[] arguments) =>
+        RunProgramAsync(program, directory, arguments, variable: null);
+
+    /// <summary>Runs a program with an additional environment variable.</summary>
+    public static async Task<string> RunProgramAsync(
+        string program, string directory, string[] arguments, (string Name, string Value)? variable)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -27,6 +32,11 @@ internal static class DotNet
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase)).ToArray())
         {
             start.Environment.Remove(name);
+        }
+
+        if (variable is { } added)
+        {
+            start.Environment[added.Name] = added.Value;
         }
 
         start.Environment["MSBUILDDISABLENODEREUSE"] = "1";

@@ -10,5 +10,17 @@ internal sealed class TempDirectory : IDisposable
 
     public override string ToString() => FullName;
 
-    public void Dispose() => Directory.Delete(FullName, recursive: true);
+    public void Dispose()
+    {
+        // Windows does not delete read-only files, such as git's objects.
+        foreach (var file in OperatingSystem.IsWindows() ? new DirectoryInfo(FullName).GetFiles("*", SearchOption.AllDirectories) : [])
+        {
+            if (file.IsReadOnly)
+            {
+                file.IsReadOnly = false;
+            }
+        }
+
+        Directory.Delete(FullName, recursive: true);
+    }
 }

@@ -14,7 +14,7 @@ namespace Failover.AspNetCore.Tests.Clients;
 /// <summary>Runs <c>deploy/haproxy/haproxy.cfg</c>, changing only its addresses.</summary>
 public sealed class HAProxyTests : IAsyncDisposable
 {
-    private static readonly string? Program = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin".Split(':')
+    private static readonly string? Program = OperatingSystem.IsWindows() ? null : $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin".Split(':')
         .Select(directory => Path.Combine(directory, "haproxy")).FirstOrDefault(File.Exists);
 
     private readonly TempDirectory _directory = new();

@@ -10,7 +10,11 @@ public sealed class Chromium : IAsyncLifetime
 
     private const string PathVariable = "FAILOVER_TEST_CHROMIUM";
 
-    private static readonly string[] Places = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+    private static readonly string[] Places =
+    [
+        "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome",
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome", @"C:\Program Files\Google\Chrome\Application\chrome.exe",
+    ];
 
     private IPlaywright? _playwright;
     private IBrowser? _browser;

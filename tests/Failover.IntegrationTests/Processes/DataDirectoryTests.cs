@@ -29,6 +29,7 @@ public sealed class DataDirectoryTests
     [Fact]
     public async Task A_process_with_file_locking_disabled_is_rejected()
     {
+        Requires.Unix("the switch that turns file locks off");
         await using var cluster = new DispatchCluster(1);
         await cluster.Store.InitializeAsync(CancellationToken.None);
 

@@ -33,6 +33,7 @@ public sealed class HostExitTests : IDisposable
     [Fact]
     public async Task A_process_with_a_stuck_service_ends_although_its_standard_error_is_a_full_pipe()
     {
+        Requires.Linux("freezing a process with the kill command");
         var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", [Child, .. Settings])
         {
             RedirectStandardOutput = true,

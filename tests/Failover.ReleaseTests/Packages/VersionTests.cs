@@ -48,10 +48,13 @@ public sealed class VersionTests : IDisposable
 
         await File.WriteAllTextAsync(Path.Combine(Origin, file), file, TestContext.Current.CancellationToken);
         await GitAsync(Origin, "add", ".");
+
         // The version uses the committer date, which increases, and not the author date.
         await DotNet.RunProgramAsync(
-            "env", Origin, $"GIT_COMMITTER_DATE={time.ToUnixTimeSeconds()} +0000",
-            "git", "-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-m", file);
+            "git",
+            Origin,
+            ["-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-m", file],
+            ("GIT_COMMITTER_DATE", $"{time.ToUnixTimeSeconds()} +0000"));
     }
 
     private async Task<long> ReadAsync(string folder)

@@ -100,6 +100,7 @@ public sealed class DiskWatchTests : IDisposable
     [Fact]
     public void The_disk_is_the_one_that_is_mounted_closest_to_the_directory()
     {
+        Requires.Unix("the paths of a mount table");
         string[] mounts =
         [
             "/dev/vda / ext4 rw 0 0",
@@ -116,6 +117,7 @@ public sealed class DiskWatchTests : IDisposable
     [Fact]
     public void Links_to_another_disk_are_followed()
     {
+        Requires.SymbolicLinks();
         var root = Directory.CreateTempSubdirectory("failover-disk-");
         try
         {

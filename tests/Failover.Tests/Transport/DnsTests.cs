@@ -104,6 +104,7 @@ public sealed class DnsTests
     [Fact]
     public async Task A_session_reaches_the_member_although_another_process_shares_its_DNS_name()
     {
+        Requires.SeveralLoopbackAddresses();
         await using var cluster = new PortCluster();
         var b = await cluster.StartAsync("b", options => options with { ListenEndPoint = new IPEndPoint(Other, 0) });
         var port = ((IPEndPoint)b.LocalEndPoint!).Port;

@@ -23,7 +23,7 @@ public sealed class RestartScriptTests
     [InlineData("shop-2", 1, "shop-2\n")]
     public async Task A_pod_is_deleted_only_while_all_others_are_ready(string down, int exitCode, string deleted)
     {
-        Assert.SkipUnless(File.Exists("/bin/sh"), "There is no POSIX shell.");
+        Requires.Unix("a POSIX shell");
         var start = new ProcessStartInfo("/bin/sh", ["-c", Fakes, Path.Combine(AppContext.BaseDirectory, "deploy/kubernetes/restart.sh")])
         {
             Environment = { ["DOWN"] = down },

@@ -120,6 +120,7 @@ public sealed partial class AlertTests
     [InlineData("opsgenie", "shop/request-7-1", "/shop.request-7-1/close?identifierType=alias")]
     public async Task The_scripts_of_the_guide_open_and_close(string pager, string? ends, string sent)
     {
+        Requires.Unix("a POSIX shell");
         Assert.SkipUnless(File.Exists("/usr/bin/jq"), "jq is not installed.");
         using var folder = new TempDirectory();
         var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/operations/monitoring.md"), Cancelled);

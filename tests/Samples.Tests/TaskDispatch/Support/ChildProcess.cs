@@ -50,7 +50,7 @@ internal sealed class ChildProcess : IAsyncDisposable
     {
         var text = await _process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken).WaitAsync(Eventually.Limit);
         await _process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        var lines = text.Split('\n');
+        var lines = text.ReplaceLineEndings("\n").Split('\n');
         return lines[..^1];
     }
 

@@ -16,6 +16,9 @@ internal sealed class SqliteTestDatabase : ITestDatabase
 
     public ValueTask DisposeAsync()
     {
+        // Windows cannot delete a file that a pooled connection keeps open.
+        using var pooled = new SqliteConnection(ConnectionString);
+        SqliteConnection.ClearPool(pooled);
         _directory.Dispose();
         return ValueTask.CompletedTask;
     }
