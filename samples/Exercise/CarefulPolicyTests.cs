@@ -1,0 +1,139 @@
+using Failover.Operations;
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Exercise;
+
+/// <summary>Each test runs three members with your policy, and injects a fault.</summary>
+public sealed class CarefulPolicyTests : IAsyncDisposable
+{
+    private const string Election = "orders";
+    private const string Policy = "careful";
+
+    private readonly TestCluster _cluster;
+
+    /// <summary>Long enough that a busy machine does not cause a failover.</summary>
+    private TimeSpan _lease = TimeSpan.FromSeconds(10);
+
+    /// <summary>The term of the latest leader.</summary>
+    private long _term;
+
+    public CarefulPolicyTests() => _cluster = new TestCluster(
+        3,
+        failover =>
+        {
+            failover.AddPromotionPolicy<CarefulPolicy>(Policy).AddElection(Election, election => election.Promotion.Policy = Policy);
+
+            var watch = new CrashWatch();
+            failover.Services.AddSingleton(watch);
+            failover.Services.AddLogging(logging => logging.AddProvider(watch).AddFilter<CrashWatch>(null, LogLevel.Debug));
+        },
+        options => options.LeaseDuration = _lease);
+
+    [Fact]
+    public async Task Rule_1_The_first_leader_needs_no_approval()
+    {
+        await _cluster.StartAsync();
+
+        await ExpectPromotionAsync();
+    }
+
+    [Fact]
+    public async Task Rule_2_A_leader_that_shuts_down_is_replaced()
+    {
+        await _cluster.StopAsync(await StartAsync());
+
+        await ExpectPromotionAsync();
+    }
+
+    [Fact]
+    public async Task Rule_3_A_crashed_leader_is_replaced()
+    {
+        await CrashAsync(await StartAsync());
+
+        await ExpectPromotionAsync();
+    }
+
+    [Fact]
+    public async Task Rule_4_The_third_crash_needs_approval()
+    {
+        var leader = await StartAsync();
+        for (var crash = 1; crash < 3; crash++)
+        {
+            await CrashAsync(leader);
+            var successor = await ExpectPromotionAsync();
+            await _cluster.StartAsync(leader);
+            await _cluster.WaitForCandidatesAsync(Election);
+            leader = successor;
+        }
+
+        await CrashAsync(leader);
+
+        await ExpectRequestAsync("this was the third crash");
+    }
+
+    [Fact]
+    public async Task Rule_5_A_leader_that_may_be_alive_is_not_replaced_without_approval()
+    {
+        // This test waits for the lease to expire.
+        _lease = TimeSpan.FromSeconds(4);
+
+        _cluster.Network.BlackHole(await StartAsync());
+
+        await ExpectRequestAsync("the old leader was only unreachable");
+    }
+
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+
+    /// <summary>Starts the cluster, and returns its leader once every member can be its successor.</summary>
+    private async Task<string> StartAsync()
+    {
+        await _cluster.StartAsync();
+        var leader = await ExpectPromotionAsync();
+        await _cluster.WaitForCandidatesAsync(Election);
+        return leader;
+    }
+
+    /// <summary>Crashes a member once the others are able to confirm that.</summary>
+    private async Task CrashAsync(string name)
+    {
+        var watches = _cluster.Running.Where(member => member.Name != name)
+            .Select(member => member.Host.Services.GetRequiredService<CrashWatch>())
+            .ToList();
+        await _cluster.WaitUntilAsync(() => watches.TrueForAll(watch => watch.Watches(name)), () => $"not all members watch {name}");
+        await _cluster.CrashAsync(name);
+        watches.ForEach(watch => watch.Forget(name));
+    }
+
+    private async Task<string> ExpectPromotionAsync()
+    {
+        var (leader, request) = await WaitForDecisionAsync();
+        Assert.True(leader is not null, $"Expected a promotion after {request?.Evidence.Cause}, but the policy answered: {request?.Why}.");
+        return leader;
+    }
+
+    private async Task ExpectRequestAsync(string because)
+    {
+        var (leader, _) = await WaitForDecisionAsync();
+        Assert.True(leader is null, $"Expected a request for approval because {because}, but the policy promoted {leader}.");
+    }
+
+    /// <summary>Waits until there is a new leader or a request for approval.</summary>
+    private async Task<(string? Leader, PromotionRequest? Request)> WaitForDecisionAsync()
+    {
+        (TestMember? Leader, PromotionRequest? Request) seen = default;
+        await _cluster.WaitUntilAsync(
+            () => (seen = (FindNewLeader(), FindRequest())) != default,
+            () => "the policy has neither promoted a member nor required approval");
+        _term = seen.Leader?.Election(Election).Current.Term ?? _term;
+        return (seen.Leader?.Name, seen.Request);
+    }
+
+    private TestMember? FindNewLeader() => _cluster.Running.FirstOrDefault(member => member.Election(Election).Leadership?.Term > _term);
+
+    private PromotionRequest? FindRequest() => _cluster.Running
+        .SelectMany(member => member.Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections)
+        .Select(election => election.Request)
+        .FirstOrDefault(request => request is not null);
+}
