@@ -3,6 +3,7 @@ using Microsoft.Extensions.Options;
 using Serilog;
 using Serilog.Events;
 using Serilog.Formatting.Compact;
+using TaskDispatch.Records;
 
 namespace TaskDispatch;
 
@@ -11,16 +12,23 @@ public static class LoggingSetup
 {
     private const string ShortTemplate = "{Timestamp:HH:mm:ss.fff} {Level:u3} {Message:lj}{NewLine}{Exception}";
 
-    public static IServiceCollection AddTaskDispatchLogging(this IServiceCollection services) =>
-        services.AddSerilog((provider, logging) => logging
-            .MinimumLevel.Information()
+    public static IServiceCollection AddTaskDispatchLogging(this IServiceCollection services) => services.AddSerilog((provider, logging) =>
+    {
+        var options = provider.GetRequiredService<IOptions<TaskDispatchOptions>>().Value;
+        logging.MinimumLevel.Information()
             .MinimumLevel.Override("Microsoft", LogEventLevel.Warning)
             .Enrich.FromLogContext()
-            .WriteTo.Console(outputTemplate: ShortTemplate, formatProvider: CultureInfo.InvariantCulture)
+            .WriteTo.Console(LogEventLevel.Information, ShortTemplate, CultureInfo.InvariantCulture)
             .WriteTo.File(
                 new CompactJsonFormatter(),
-                provider.GetRequiredService<IOptions<TaskDispatchOptions>>().Value.LogFile,
+                options.LogFile,
                 rollingInterval: RollingInterval.Day,
                 retainedFileCountLimit: 7,
-                shared: false));
+                shared: false);
+        if (options.RecordDetails)
+        {
+            logging.MinimumLevel.Override(RaftRecorder.Category, LogEventLevel.Debug)
+                .WriteTo.Sink(ActivatorUtilities.CreateInstance<RaftRecorder>(provider));
+        }
+    });
 }

@@ -35,6 +35,9 @@ public sealed class TaskDispatchOptions
     [Required]
     public string RecordDirectory { get; set; } = "records";
 
+    /// <summary>Whether the record also has the leader's lease renewals and the steps of Raft elections. Default: false.</summary>
+    public bool RecordDetails { get; set; }
+
     /// <summary>The log file (compact JSON), rolled daily. Default: <c>logs/task-dispatch-.clef</c>.</summary>
     [Required]
     public string LogFile { get; set; } = "logs/task-dispatch-.clef";

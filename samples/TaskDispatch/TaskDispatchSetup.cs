@@ -37,6 +37,7 @@ public static class TaskDispatchSetup
 
         services.AddHostedService<StoreInitializer>();
         services.AddHostedService<LeaderRecorder>();
+        services.AddHostedService<LeaseRecorder>();
         services.AddHostedService<Worker>();
         services.AddHostedService<Producer>();
         return services;

@@ -103,6 +103,16 @@ public sealed class MemberRecord : IDisposable
     public void Enqueued(string clientKey) =>
         Write(Line(RecordKind.Enqueued, BootClock.NowNanoseconds) with { ClientKey = clientKey });
 
+    public void LeaseRenewed(Leadership leadership, long atNanoseconds, long untilNanoseconds) =>
+        Write(Line(RecordKind.LeaseRenewed, atNanoseconds) with
+        {
+            Election = leadership.Election,
+            Term = leadership.Term,
+            EndNanoseconds = untilNanoseconds,
+        });
+
+    public void Raft(RaftEvent step, long atNanoseconds) => Write(Line(RecordKind.Raft, atNanoseconds) with { Raft = step });
+
     public void Dispose()
     {
         lock (_lock)

@@ -23,4 +23,10 @@ public enum RecordKind
 
     /// <summary>A task was enqueued, and the database acknowledged it.</summary>
     Enqueued,
+
+    /// <summary>The leader's lease was renewed.</summary>
+    LeaseRenewed,
+
+    /// <summary>Failover logged a step of a Raft election.</summary>
+    Raft,
 }

@@ -21,7 +21,7 @@ public sealed record RecordLine
     /// <summary>Whether the leadership was held just after <see cref="AtNanoseconds"/>.</summary>
     public bool? Held { get; init; }
 
-    /// <summary>The end timestamp of an act.</summary>
+    /// <summary>The end timestamp of an act or a lease.</summary>
     public long? EndNanoseconds { get; init; }
 
     /// <summary>Whether the leadership was held just after <see cref="EndNanoseconds"/>.</summary>
@@ -38,4 +38,7 @@ public sealed record RecordLine
 
     /// <summary>The client key of the task that was enqueued.</summary>
     public string? ClientKey { get; init; }
+
+    /// <summary>The step of a Raft election.</summary>
+    public RaftEvent? Raft { get; init; }
 }
