@@ -10,8 +10,9 @@ internal sealed record CommandLine
 
           (none)                 run two clusters and serve a page that compares them
           --three                add a third cluster with the automatic-within-limits policy
+          --delay SECONDS        add a third cluster that promotes automatically after a delay
           --port N               port of the page, or 0 for any free port (default 5090)
-          --phones [PORT]        let students vote on their phones; listens on the network (default port 5091)
+          --phones [PORT]        let students predict and vote; listens on the network (default port 5091)
           --end-with-input       exit when standard input closes, for use by a parent process
 
           --script [FILE]        run the scenarios in FILE unattended and write a report (default scenarios.json)
@@ -27,6 +28,9 @@ internal sealed record CommandLine
     public bool WantsHelp { get; init; }
 
     public bool Three { get; init; }
+
+    /// <summary>The delay of a third cluster that promotes after a delay, or null for none.</summary>
+    public double? DelaySeconds { get; init; }
 
     public int Port { get; init; } = 5090;
 
@@ -83,6 +87,7 @@ internal sealed record CommandLine
                             ? (int)Number(option, arguments[++i], 0, 65535)
                             : PhonePort,
                 },
+                "--delay" => parsed with { DelaySeconds = Number(option, Next(), 1, 600) },
                 "--port" => parsed with { Port = (int)Number(option, Next(), 0, 65535) },
                 "--out" => parsed with { Out = Next() },
                 "--seed" => parsed with { Seed = (int)Number(option, Next(), 0, int.MaxValue) },
@@ -95,7 +100,14 @@ internal sealed record CommandLine
             string Next() => ++i < arguments.Count ? arguments[i] : throw new FormatException($"{option} needs a value.");
         }
 
-        return parsed;
+        return parsed switch
+        {
+            { DelaySeconds: not null, Three: true } =>
+                throw new FormatException("--delay and --three each add a third cluster. Use one of them."),
+            { DelaySeconds: not null, Script: not null } =>
+                throw new FormatException("--delay does not apply to --script. Set year.delaySeconds in the scenario file."),
+            _ => parsed,
+        };
     }
 
     private static double Number(string option, string text, double min, double max) =>

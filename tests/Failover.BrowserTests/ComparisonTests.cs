@@ -21,25 +21,20 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
     [Fact]
     public Task Killing_the_leader_shows_the_result_of_each_cluster_and_adds_a_row() =>
-        An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "SIGKILL", true);
+        An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "was killed", true);
 
     [OptInTheory(OptIn.MoreCases)]
-    [InlineData("hang-leader", "Freeze the leader", "frozen", "was frozen (SIGSTOP)", true)]
+    [InlineData("hang-leader", "Freeze the leader", "frozen", "was frozen", true)]
     [InlineData("cut-leader", "Partition the leader", "partitioned", "was partitioned from the other members", true)]
     [InlineData("flap-leader", "Cause flapping", "partitioned", "was partitioned from the other members", true)]
-    [InlineData("kill-coordinator", "Kill the coordinator", "down", "was killed (SIGKILL)", false)]
-    [InlineData("stop-leader", "Stop the leader gracefully", "stopping", "is shutting down (SIGTERM)", true)]
+    [InlineData("kill-coordinator", "Kill the coordinator", "down", "was killed", false)]
+    [InlineData("stop-leader", "Stop the leader gracefully", "stopping", "is shutting down", true)]
     public async Task An_experiment_shows_the_result_of_each_cluster_and_adds_a_row(
         string fault, string title, string state, string logged, bool causesVacancy)
     {
         await using var view = await chromium.OpenAsync(1280, height: 800);
-
-        // The fault lasts until the test ends it, however slow the machine is.
-        await view.Page.RouteAsync("**/faults/*", route => route.ContinueAsync(new RouteContinueOptions
-        {
-            PostData = System.Text.Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":\d+", @"""seconds"":600")),
-        }));
         var page = await OpenAsync(view);
+        await page.HoldFaultsAsync();
         await page.RunAsync(fault);
 
         await Expect(page.Approval.Locator(".members .hurt")).ToContainTextAsync(state);
@@ -67,7 +62,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     [InlineData("lossy-links", 2, "loses 15 % of its packets")]
     [InlineData("slow-links", 2, "has 15 ms of added latency")]
     [InlineData("overload-leader", 2, "is limited to 10 % of its CPU time")]
-    [InlineData("restart-all", 1, "All members were killed (SIGKILL)")]
+    [InlineData("restart-all", 1, "All members were killed")]
     public async Task The_other_faults_end_and_nothing_is_lost(string fault, int seconds, string logged)
     {
         await using var view = await chromium.OpenAsync();
@@ -100,7 +95,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     }
 
     [Fact]
-    public async Task A_phone_with_the_code_approves_and_can_do_nothing_else()
+    public async Task A_phone_with_the_code_predicts_waits_approves_and_can_do_nothing_else()
     {
         await using var projector = await chromium.OpenAsync(1280, height: 800);
         await using var view = await chromium.OpenAsync(390, height: 844);
@@ -115,9 +110,20 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await Expect(page.Page.Locator("#phones")).ToContainTextAsync("1 phone");
 
         await page.SettleAsync();
-        Assert.Equal(202, await PostAsync(page, "faults/hang-leader", """{ "seconds": 600 }"""));
+        await page.SelectAsync("hang-leader");
+        await Expect(phone.Locator("#prediction h2")).ToHaveTextAsync("Freeze the leader");
+        await phone.Locator("[name=approval]", new PageLocatorOptions { HasText = "0 s" }).ClickAsync();
+        await Expect(phone.Locator("[aria-pressed=true]:visible")).ToHaveTextAsync("0 s");
+        await Expect(page.Approval.Locator(".guesses b")).ToHaveTextAsync(["1", "0", "0", "0"]);
+        await view.ScreenshotAsync("comparison-phone-predict");
+        await projector.ScreenshotAsync("comparison-predict");
+        Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
+
+        await page.HoldFaultsAsync();
+        await page.StartAsync();
         await Expect(page.Active).ToBeVisibleAsync();
         await Expect(phone.Locator("section:not([hidden]) h2")).ToHaveTextAsync(new Regex(@"^Promote n\d\?$"));
+        await ComparisonView.VoteUntilAsync([view], "wait", page.Request.GetByText("The class waits"));
         await view.ScreenshotAsync("comparison-phone");
         Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
 
@@ -131,8 +137,12 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await Expect(page.Approval.Locator(".plot .vote.approves")).Not.ToHaveCountAsync(0);
         await page.EndFaultAsync();
         await page.SettleAsync();
+        await Expect(phone.Locator("#prediction")).ToContainTextAsync("Not quite. You predicted 0 s.");
+        await Expect(page.Approval.Locator(".result")).ToContainTextAsync("0 of 1 predicted it");
+        await view.ScreenshotAsync("comparison-phone-score");
 
         await page.Page.GotoAsync($"{_address}/report");
+        await page.Button("1 min").ClickAsync();
         await Expect(page.Page.Locator("#year .answer")).Not.ToHaveCountAsync(0);
         await Expect(page.Page.Locator("#year .marktext")).ToContainTextAsync("class median");
         projector.AssertClean();

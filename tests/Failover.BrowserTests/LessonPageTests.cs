@@ -14,6 +14,9 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Markup = "<img src=x onerror=alert(1)>\"'&<script>alert(2)</script>";
 
+    private static readonly (int Width, int Height, ColorScheme Scheme)[] Screens =
+        [(1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark), (390, 844, ColorScheme.Light)];
+
     private readonly JsonObject _lesson = RecordedLesson.Load();
     private WatchedPage _view = null!;
     private ComparisonView _page = null!;
@@ -35,8 +38,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     {
         await RecordedLesson.OpenAsync(_view.Page);
         List<string> problems = [];
-        foreach (var (width, height, scheme) in new[]
-            { (1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark), (390, 844, ColorScheme.Light) })
+        foreach (var (width, height, scheme) in Screens)
         {
             await _view.ShowOnAsync(width, height, scheme);
             foreach (var (name, snapshot) in _lesson)
@@ -76,6 +78,41 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         }
     }
 
+    [Theory]
+    [InlineData("coordinator")]
+    [InlineData("majority")]
+    public async Task Every_step_of_a_replay_fits_on_any_screen(string experiment)
+    {
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(_lesson[experiment]!);
+        await _page.Button("Replay the election").ClickAsync();
+        List<string> problems = [.. await PageCheck.ProblemsAsync(_view.Page, ComparisonView.Landmarks)];
+        foreach (var (width, height, scheme) in Screens)
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+            await _page.StepThroughAsync(async step =>
+            {
+                problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{width}, step {step}: {problem}"));
+                await _view.ScreenshotAsync($"replay-{experiment}-{width}-{step:00}");
+            });
+        }
+
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
+        _view.AssertClean();
+    }
+
+    [Fact]
+    public async Task A_fencing_experiment_without_a_late_write_says_so()
+    {
+        var result = _lesson["fence off"]!["results"]!.AsArray()[^1]!;
+        (result["lacksLateWrite"], result["isDisturbed"]) = (true, false);
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(_lesson["fence off"]!);
+
+        await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["No fence", "No late write"]);
+        await Expect(_view.Page.Locator("#lesson")).ToContainTextAsync("No late write occurred");
+    }
+
     [Fact]
     public async Task Every_experiment_can_be_selected_and_shows_its_question()
     {
@@ -83,7 +120,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         await ShowAsync(RecordedLesson.WithThirdCluster(Last));
         foreach (var fault in FaultCatalog.All.Append(Surprise.Info))
         {
-            await (fault.Label is { } label ? _page.Button(label).ClickAsync() : _view.Page.Locator("#more").SelectOptionAsync(fault.Key));
+            await _page.SelectAsync(fault.Key);
 
             await Expect(_view.Page.Locator("#question")).ToHaveTextAsync(fault.Asks);
             Assert.Empty(await _page.LayoutProblemsAsync());
@@ -96,8 +133,9 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         // Whether a freeze causes a late write depends on timing, so a recording may lack one.
         foreach (var (name, accepted) in new[] { ("fence off", 1), ("fence on", 0) })
         {
-            _lesson[name]!["results"]!.AsArray()[^1]!["modes"]![0]!["lateWrites"] =
-                new JsonObject { ["accepted"] = accepted, ["rejected"] = 1 - accepted };
+            var result = _lesson[name]!["results"]!.AsArray()[^1]!;
+            result["lacksLateWrite"] = false;
+            result["modes"]![0]!["lateWrites"] = new JsonObject { ["accepted"] = accepted, ["rejected"] = 1 - accepted };
         }
 
         await RecordedLesson.OpenAsync(_view.Page);
@@ -124,7 +162,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 
         await Expect(_page.Automatic.Locator(".cover")).ToBeVisibleAsync();
         await Expect(_page.Automatic.Locator(".plot")).ToBeHiddenAsync();
-        await Expect(_page.Automatic.Locator(".figure")).ToHaveTextAsync("?");
+        await Expect(_page.Automatic.Locator(".result .figure")).ToHaveTextAsync("?");
         await _page.Button("Evidence").ClickAsync();
         await Expect(_view.Page.Locator("#evidence")).ToContainTextAsync("connection refused");
         Assert.DoesNotMatch("crash|exited|died|is down", await _view.Page.Locator("main").InnerTextAsync());
@@ -160,11 +198,20 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_report_shows_the_totals_and_the_whole_plot_without_scrolling()
+    public async Task The_report_asks_for_the_cost_and_then_shows_the_verdict_and_the_whole_plot()
     {
         var results = Last["results"].Deserialize<ExperimentResult[]>(JsonSerializerOptions.Web)!;
         ClassResult[] today = [.. results.Select(result => new ClassResult(result, Approve: 2, Reject: 0))];
         await _view.Page.SetContentAsync(ReportPage.WithClass(PageFiles.Read("report/finished.html"), "", today, reactions: [2, 4, 9]));
+        var verdict = _view.Page.Locator("#pays");
+        await Expect(_view.Page.Locator("#ask")).ToBeVisibleAsync();
+        Assert.DoesNotMatch("loses le|approval pays off", await _view.Page.Locator("body").InnerTextAsync());
+        await _view.ScreenshotAsync("lesson-report-question", fullPage: false);
+
+        await _page.Button("0 s").ClickAsync();
+        await Expect(verdict).ToHaveTextAsync("Immediate automatic promotion loses least.");
+        await _view.Page.Locator("#price").FillAsync("70");
+        await Expect(verdict).ToHaveTextAsync("Automatic promotion after 15 s loses least.");
 
         foreach (var (width, height, scheme) in new[] { (1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark) })
         {

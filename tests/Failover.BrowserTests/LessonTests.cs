@@ -55,15 +55,25 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
     {
         await StartOverAsync();
         await InspectAsync("ready");
+        foreach (var (phone, index) in _phones.Select((phone, index) => (phone.Page, index)))
+        {
+            await phone.Locator("[name=automatic]").Nth(1 + index).ClickAsync();
+            await phone.Locator("[name=approval]").Last.ClickAsync();
+        }
+
+        await Expect(_page.Approval.Locator(".guesses b").Last).ToHaveTextAsync($"{Phones}");
+        await InspectAsync("predictions");
 
         // The operator needs a few seconds to react, as in a classroom.
-        await _page.RunAsync("kill-leader");
-        await Expect(_page.Approval.Locator(".figure")).ToHaveTextAsync(new Regex(@"^([5-9]\.\d|\d\d+) s$"));
+        await _page.StartAsync();
+        await Expect(_page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^([5-9]\.\d|\d\d+) s$"));
         await InspectAsync("crash request");
         await _page.ApproveUntilAsync(HasLeader);
         await FinishAsync("crash", waitsForAftermath: true);
 
         await _page.RunAsync("hang-leader", 60);
+        await Expect(_page.Automatic.Locator(".countdown:visible")).ToContainTextAsync(new Regex(@"^[01]\."));
+        await InspectAsync("countdown");
         await TieAsync();
         await _page.ApproveUntilAsync(HasLeader);
         await _page.EndFaultAsync();
@@ -73,8 +83,12 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await FinishAsync("partition");
         await _page.RunAsync("flap-leader");
         await FinishAsync("flapping");
-        await _page.RunAsync("kill-coordinator");
+        await _page.RunAsync("hang-coordinator");
         await FinishAsync("coordinator", waitsForAftermath: true);
+        await _page.RunAsync("kill-coordinator");
+        await FinishAsync("coordinator crash", waitsForAftermath: true);
+        await _page.RunAsync("lose-majority");
+        await FinishAsync("majority", waitsForAftermath: true);
 
         await _page.RunAsync("stop-leader");
         await ComparisonView.WhichAsync(_page.Request, _page.Idle);
@@ -99,12 +113,6 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
         await _page.RunAsync("hang-writing", 5);
         await FinishAsync("locked");
-        foreach (var fault in new[] { "lossy-links", "slow-links" })
-        {
-            await _page.RunAsync(fault);
-            await _page.EndFaultAsync();
-            await FinishAsync(fault);
-        }
 
         foreach (var tab in new[] { "Results", "Event log", "QR code" })
         {
@@ -151,8 +159,8 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
     [OptInTheory(OptIn.MoreCases)]
     [InlineData("kill-leader", "The leader had crashed", "Right: it had crashed")]
-    [InlineData("hang-leader", "The leader was frozen", "Wrong: it was alive")]
-    [InlineData("cut-leader", "The leader was partitioned", "Wrong: it was alive")]
+    [InlineData("hang-leader", "The leader was frozen", "Wrong: back within 30 s")]
+    [InlineData("cut-leader", "The leader was partitioned", "Wrong: back within 30 s")]
     public async Task A_surprise_is_hidden_until_the_class_has_decided(string fault, string revealed, string verdict)
     {
         const string Post = """
@@ -170,10 +178,11 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
 
         await Expect(_page.Page.Locator("#question")).ToHaveTextAsync(revealed);
-        await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(verdict);
         await Expect(_phones[0].Page.Locator("#outcomes")).ToContainTextAsync(new Regex(@"n\d was promoted after .+You voted to approve"));
         await _page.EndFaultAsync();
         await _page.SettleAsync();
+
+        await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(verdict);
 
         // The result shows the actual duration.
         await Expect(_page.Page.Locator("#about")).ToContainTextAsync(new Regex(@"Surprise: .+, (?!120)\d+\ss"));

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using Comparison.Faults;
 using Comparison.Measuring;
 using Comparison.Modes;
+using Comparison.Replaying;
 using TaskDispatch.Cluster;
 using TaskDispatch.Records;
 
@@ -11,6 +12,8 @@ namespace Comparison.Columns;
 /// <summary>One cluster running in one mode, with its workload, faults and measurements. Thread-safe.</summary>
 internal sealed class Column : IAsyncDisposable
 {
+    public const int LeaseSeconds = 3;
+
     private const int Members = 3;
 
     /// <summary>
@@ -18,7 +21,7 @@ internal sealed class Column : IAsyncDisposable
     /// </summary>
     private static readonly string[] Timings =
     [
-        "--Failover:LeaseDuration=00:00:03",
+        $"--Failover:LeaseDuration={TimeSpan.FromSeconds(LeaseSeconds)}",
         "--Failover:ElectionTimeoutLower=00:00:00.400",
         "--Failover:ElectionTimeoutUpper=00:00:00.500",
         "--Failover:RequestTimeout=00:00:00.130",
@@ -46,7 +49,8 @@ internal sealed class Column : IAsyncDisposable
     {
         Mode = mode;
         _workload = workload;
-        Cluster = new DispatchCluster(Members, Links, [$"--Failover:ClusterId={mode.Key}", .. Timings, .. mode.Settings]);
+        Cluster = new DispatchCluster(
+            Members, Links, [$"--Failover:ClusterId={mode.Key}", "--TaskDispatch:RecordDetails=true", .. Timings, .. mode.Settings]);
         _fence = new FenceSwitch(Cluster.ConnectionString);
         _records = new RecordFollower(Cluster.RecordDirectory);
         _client = new ClusterClient(Cluster, name => Note(name) is not ("frozen" or "partitioned" or "down"));
@@ -61,6 +65,8 @@ internal sealed class Column : IAsyncDisposable
     public DispatchCluster Cluster { get; }
 
     public LeadershipLedger Ledger { get; } = new();
+
+    public RaftHistory Raft { get; } = new();
 
     public WorkLog Work { get; } = new();
 
@@ -196,8 +202,14 @@ internal sealed class Column : IAsyncDisposable
     /// <summary>Returns the label of the fault that is applied to a member, or null.</summary>
     public string? Note(string name) => _notes.GetValueOrDefault(name);
 
-    public void Note(string name, string? note)
+    /// <summary>Labels a member with a fault, or removes the label. The time, in nanoseconds, defaults to now.</summary>
+    public void Note(string name, string? note, long? at = null)
     {
+        if (note != Note(name))
+        {
+            Raft.AddFault(name, note, at ?? BootClock.NowNanoseconds);
+        }
+
         if (note is null)
         {
             _notes.TryRemove(name, out _);
@@ -230,10 +242,11 @@ internal sealed class Column : IAsyncDisposable
         return Logged(decision, $"An operator promoted {member}", $"Could not promote {member}");
     }
 
-    /// <summary>Hands the leadership over to another member, as before a planned stop.</summary>
-    public async Task<Decision> HandOverAsync(CancellationToken cancellationToken)
+    /// <summary>Hands the leadership over to another member, as an operator does.</summary>
+    public async Task<Decision> HandOverAsync(string reason, CancellationToken cancellationToken)
     {
-        var decision = await _client.HandOverAsync(Leader?.Term ?? 0, "a planned stop follows", cancellationToken);
+        Ledger.PlanEnd(BootClock.NowNanoseconds);
+        var decision = await _client.HandOverAsync(Leader?.Term ?? 0, reason, cancellationToken);
         return Logged(decision, "The handover is complete", "The handover failed");
     }
 
@@ -285,7 +298,9 @@ internal sealed class Column : IAsyncDisposable
     private Task WatchAsync(CancellationToken cancellationToken)
     {
         TimerDelay.RecordWakeUp(BootClock.NowNanoseconds);
-        Ledger.Add(_records.ReadNew());
+        var lines = _records.ReadNew();
+        Ledger.Add(lines);
+        Raft.Add(lines);
         var leader = Leader;
         if (leader?.Term != _lastLogged?.Term || leader?.Instance != _lastLogged?.Instance)
         {

@@ -17,6 +17,9 @@ internal sealed record Experiment(int Number, FaultInfo Fault, double Seconds, I
     /// <summary>Whether the class has to find out which fault it was.</summary>
     public bool IsSurprise { get; init; }
 
+    /// <summary>The phones' predictions, or null.</summary>
+    public Question? Question { get; init; }
+
     /// <summary>Whether the fence was on for the whole duration of the fault.</summary>
     public bool HasFence { get; init; } = true;
 
@@ -28,5 +31,7 @@ internal sealed record Experiment(int Number, FaultInfo Fault, double Seconds, I
 
     /// <summary>Whether a vacancy is a consequence of this experiment.</summary>
     public bool Caused(Vacancy vacancy) =>
-        vacancy.Began >= Began && vacancy.Began <= Math.Min(Ended + Aftermath ?? long.MaxValue, Next ?? long.MaxValue);
+        !(Fault.IsAboutRaft && vacancy.WasPlanned)
+        && vacancy.Began >= Began
+        && vacancy.Began <= Math.Min(Ended + Aftermath ?? long.MaxValue, Next ?? long.MaxValue);
 }

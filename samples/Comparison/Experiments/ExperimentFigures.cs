@@ -42,6 +42,9 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     /// <summary>The verdict on a surprise that has been decided, or null.</summary>
     public Verdict? Verdict { get; init; }
 
+    /// <summary>The score of the phones' predictions, or null if there are none or the result can still change.</summary>
+    public Guesses? Guesses { get; init; }
+
     /// <summary>Returns only the prediction, because any measurement would reveal a surprise.</summary>
     public static ExperimentFigures Hidden(Experiment experiment, string mode) =>
         new(mode, experiment.Predictions.TryGetValue(mode, out var predicted) ? predicted : null);
@@ -62,7 +65,12 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
             FalsePromotions = own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)),
             LateWrites = lateWrites,
             IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds),
-            Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant ? Verdict.Of(experiment.Fault.Kind, replacements > 0) : null,
+            Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant
+                ? Verdict.Of(experiment.Fault.Kind, Array.Find(own, vacancy => vacancy.ByAnother) ?? own[0], now)
+                : null,
+            Guesses = experiment is { Ended: not null, Question: { } question } && !isVacant
+                ? Guesses.Of(question.For(column.Mode.Key), seconds)
+                : null,
         };
     }
 

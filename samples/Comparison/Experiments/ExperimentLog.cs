@@ -7,6 +7,9 @@ namespace Comparison.Experiments;
 /// <summary>The experiments since the last reset, with their results. All times are in nanoseconds. Thread-safe.</summary>
 internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 {
+    /// <summary>How long a resumed leader may need to send its pending write.</summary>
+    private const long LateWriteTime = 1_500_000_000;
+
     private readonly Lock _lock = new();
     private readonly List<Experiment> _experiments = [];
 
@@ -32,7 +35,13 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
     /// <summary>Returns the surprise on which the class has yet to decide, or null.</summary>
     public Experiment? FindSecret(long now) => All is [.., var last] && IsSecret(last, now) ? last : null;
 
-    public void Begin(FaultInfo fault, bool isSurprise, double seconds, IReadOnlyDictionary<string, double> predictions, long now)
+    public void Begin(
+        FaultInfo fault,
+        bool isSurprise,
+        double seconds,
+        IReadOnlyDictionary<string, double> predictions,
+        long now,
+        Question? question = null)
     {
         lock (_lock)
         {
@@ -41,9 +50,22 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
                 _experiments[^1] = last with { Next = now };
             }
 
-            _experiments.Add(
-                new Experiment(_experiments.Count + 1, fault, seconds, predictions, now) { IsSurprise = isSurprise, HasFence = _hasFence });
+            _experiments.Add(new Experiment(_experiments.Count + 1, fault, seconds, predictions, now)
+            {
+                IsSurprise = isSurprise,
+                HasFence = _hasFence,
+                Question = question,
+            });
             _lateWritesAtStart.Add(CountLateWrites());
+        }
+    }
+
+    /// <summary>Moves the start of the last experiment, whose fault had to be prepared.</summary>
+    public void Postpone(long now)
+    {
+        lock (_lock)
+        {
+            _experiments[^1] = _experiments[^1] with { Began = now };
         }
     }
 
@@ -83,9 +105,9 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
     }
 
     /// <summary>Returns the results with the votes cast during each experiment.</summary>
-    /// <param name="votes">The time of each vote, and whether it was an approval.</param>
+    /// <param name="votes">The time and the choice of each vote.</param>
     /// <param name="now">The current time.</param>
-    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, bool Approves)> votes, long now)
+    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, Choice Choice)> votes, long now)
     {
         lock (_lock)
         {
@@ -94,7 +116,9 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
                 .. _experiments.Select(experiment =>
                 {
                     var own = votes.Where(vote => vote.At >= experiment.Began && vote.At < (experiment.Next ?? long.MaxValue)).ToArray();
-                    return new ClassResult(Result(experiment, now), own.Count(vote => vote.Approves), own.Count(vote => !vote.Approves));
+                    return new ClassResult(Result(experiment, now), Count(Choice.Approve), Count(Choice.Reject), Count(Choice.Wait));
+
+                    int Count(Choice choice) => own.Count(vote => vote.Choice == choice);
                 }),
             ];
         }
@@ -113,7 +137,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
     {
         var experiments = All;
         return columns.Sum(column => column.Ledger.Vacancies(column.CountedFrom, now).Count(vacancy =>
-            vacancy.Began >= column.CountedFrom && !experiments.Any(experiment => experiment.Caused(vacancy))));
+            vacancy.Began >= column.CountedFrom && !vacancy.WasPlanned && !experiments.Any(experiment => experiment.Caused(vacancy))));
     }
 
     /// <summary>A surprise is revealed when the class's cluster has a leader again, or if the fault ends without a vacancy.</summary>
@@ -129,6 +153,11 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             ? vacancy.After is null
             : experiment.Ended is null;
     }
+
+    /// <summary>The fencing experiment is a freeze without the fence, followed by freezes with it.</summary>
+    private bool ShowsFence(Experiment experiment) => _experiments[..experiment.Number].AsEnumerable().Reverse()
+        .TakeWhile(run => run is { Fault.Kind: FaultKind.HangLeader, IsSurprise: false })
+        .Any(run => !run.HasFence);
 
     private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.TotalLateWrites)];
 
@@ -151,7 +180,11 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         var (before, after) = (_lateWritesAtStart[number - 1], _lateWritesAtStart.ElementAtOrDefault(number) ?? CountLateWrites());
         ExperimentFigures[] figures =
             [.. columns.Select((column, index) => ExperimentFigures.Of(experiment, column, after[index].Since(before[index]), now))];
-        var result = new ExperimentResult(number, fault.Key, fault.Title, experiment.IsSurprise, seconds, experiment.HasFence, figures);
+        var result = new ExperimentResult(number, fault.Key, fault.Title, experiment.IsSurprise, seconds, experiment.HasFence, figures)
+        {
+            LacksLateWrite =
+                ShowsFence(experiment) && now - experiment.Ended > LateWriteTime && figures.All(mode => mode.LateWrites == default),
+        };
 
         // A promotion can still turn out to be false after the next experiment has started.
         if (now - experiment.Next > ExperimentFigures.FalseWithinSeconds * 1e9 && !figures.Any(mode => mode.IsVacant))

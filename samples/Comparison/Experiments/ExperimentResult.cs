@@ -14,6 +14,9 @@ internal sealed record ExperimentResult(
     /// <summary>Whether the fault is a surprise that has not been revealed, so that there are no measurements.</summary>
     public bool IsSecret { get; init; }
 
+    /// <summary>Whether this run was meant to show the fence, but no replaced leader sent a late write.</summary>
+    public bool LacksLateWrite { get; init; }
+
     /// <summary>Whether something other than the fault, usually load on the machine, affected the result.</summary>
     public bool IsDisturbed => Modes.Any(mode => mode.IsDisturbed);
 }

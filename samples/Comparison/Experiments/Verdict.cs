@@ -1,15 +1,28 @@
 using Comparison.Faults;
+using Comparison.Measuring;
 
 namespace Comparison.Experiments;
 
-/// <summary>Whether a cluster made the right decision in a surprise.</summary>
-internal sealed record Verdict(bool IsRight, string Text)
+/// <summary>
+/// Whether a cluster made the right decision in a surprise. Waiting is right exactly if a promotion would have been false.
+/// </summary>
+/// <param name="IsRight">Null while a replaced leader can still return in time.</param>
+/// <param name="Text">The verdict with its reason.</param>
+internal sealed record Verdict(bool? IsRight, string Text)
 {
-    public static Verdict Of(FaultKind fault, bool wasReplaced) => (fault == FaultKind.KillLeader, wasReplaced) switch
+    private const double Limit = ExperimentFigures.FalseWithinSeconds;
+
+    /// <param name="fault">The actual fault.</param>
+    /// <param name="vacancy">The vacancy that it caused, which has ended.</param>
+    /// <param name="now">The current time, in nanoseconds.</param>
+    public static Verdict Of(FaultKind fault, Vacancy vacancy, long now)
     {
-        (true, true) => new(IsRight: true, "Right: it had crashed"),
-        (true, false) => new(IsRight: false, "Wrong: it had crashed"),
-        (false, true) => new(IsRight: false, "Wrong: it was alive"),
-        (false, false) => new(IsRight: true, "Right: it came back"),
-    };
+        var backAfter = vacancy.ByAnother ? vacancy.BackAfterSeconds : vacancy.Seconds;
+        return fault == FaultKind.KillLeader ? Judge(vacancy.ByAnother, "it had crashed")
+            : backAfter <= Limit ? Judge(!vacancy.ByAnother, $"back within {Limit} s")
+            : now - vacancy.Began > Limit * 1e9 ? Judge(vacancy.ByAnother, $"away for over {Limit} s")
+            : new Verdict(IsRight: null, $"Right if it is away for {Limit} s");
+    }
+
+    private static Verdict Judge(bool isRight, string reason) => new(isRight, $"{(isRight ? "Right" : "Wrong")}: {reason}");
 }

@@ -46,20 +46,41 @@ internal static class FaultCatalog
                 "you wait.",
             Showed = "Repeated failovers indicate a problem that another promotion will not fix. A limit hands that case to an operator.",
         },
+        new(FaultKind.HangCoordinator, "hang-coordinator", "Freeze the coordinator", 6)
+        {
+            Label = "Coordinator",
+            Variant = "Freeze",
+            IsAboutRaft = true,
+            Asks = "Does losing the coordinator interrupt the work?",
+            Setup = "The coordinator is the member that monitors the others and promotes leaders. Its process is suspended for 6 s.",
+            Watch = "The other two members elect a new coordinator with the Raft algorithm. Watch the Raft term and the leader's term.",
+            Showed = "No. The members elected a new coordinator before the lease expired. Raft's term rose, and the application's did not.",
+            MaxVacancySeconds = 0,
+        },
         new(FaultKind.KillCoordinator, "kill-coordinator", "Kill the coordinator", 6)
         {
             Label = "Coordinator",
-            Asks = "Does losing the coordinator interrupt the work?",
-            Setup = "The coordinator is the member that monitors the others and promotes leaders. Its process is killed for 6 s.",
+            Variant = "Kill",
+            IsAboutRaft = true,
+            Asks = "Must an election wait for a timeout?",
+            Setup = "The coordinator's process is killed for 6 s. Unlike a frozen process, it refuses connections.",
             Watch = "The other two members elect a new coordinator before the leader's lease expires, so no leadership should change.",
-            Showed = "No. The coordinator is Raft's leader, not the application's, and it is replaced before the lease expires.",
+            Showed = "No. A refused connection proves the crash, so the members skip the timer and the pre-vote. The work continued.",
             MaxVacancySeconds = 0,
+        },
+        new(FaultKind.LoseMajority, "lose-majority", "Lose the majority", 8)
+        {
+            Label = "Majority",
+            Asks = "Can a healthy leader work on its own?",
+            Setup = "Both other members are killed. One restarts after 8 s, and the other when the work has resumed.",
+            Watch = "One of three members is no majority, so nobody can renew the lease or promote a leader, not even an operator.",
+            Showed = "No. It cannot know whether the others have replaced it, so it stops. Two of three members were enough to resume.",
         },
         new(FaultKind.StopLeader, "stop-leader", "Stop the leader gracefully", 6)
         {
             Label = "Shutdown",
             Asks = "Does a graceful shutdown need approval?",
-            Setup = "The leader receives SIGTERM, as in a deployment, and restarts 6 s after it has exited.",
+            Setup = "The leader is asked to stop, as in a deployment, and restarts 6 s after it has exited.",
             Watch = "The leader finishes its work and releases the leadership. The automatic cluster loses almost no time. The other " +
                 "still needs approval.",
             Showed = "Yes, because stopping a process does not choose its successor. An operator avoids the request by handing over first.",
@@ -77,7 +98,7 @@ internal static class FaultCatalog
         new(FaultKind.HandOverAndStop, "hand-over-and-stop", "Hand over, then stop", 6)
         {
             Asks = "Does a handover need approval?",
-            Setup = "An operator hands the leadership over to another member. Then the old leader receives SIGTERM.",
+            Setup = "An operator hands the leadership over to another member. Then the old leader is asked to stop.",
             Watch = "The handover names the successor before the process stops, so no cluster opens a request.",
             Showed = "No. An operator's handover counts as the approval, so planned maintenance causes almost no downtime.",
             MaxVacancySeconds = 2,

@@ -12,6 +12,12 @@ internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, doubl
     /// <summary>The label of its button, or null if the experiment is not part of the lesson and is listed under "More".</summary>
     public string? Label { get; init; }
 
+    /// <summary>Distinguishes experiments that share a label, or is null.</summary>
+    public string? Variant { get; init; }
+
+    /// <summary>Whether it targets the coordinator. The lanes then plot the coordinators instead of the lease.</summary>
+    public bool IsAboutRaft { get; init; }
+
     /// <summary>The question for the class. It must fit on one line of the projector.</summary>
     public required string Asks { get; init; }
 

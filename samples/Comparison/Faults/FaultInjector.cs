@@ -16,6 +16,7 @@ internal sealed class FaultInjector(Column column)
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan RunTime = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(20);
 
     private readonly MemberFreezer _freezer = new(column.Cluster);
 
@@ -32,14 +33,16 @@ internal sealed class FaultInjector(Column column)
     public async Task ApplyAsync(FaultKind kind, TimeSpan duration, Task endEarly, CancellationToken cancellationToken)
     {
         _endEarly = endEarly;
-        var target = kind == FaultKind.KillCoordinator ? await CoordinatorAsync() : Target();
+        var target = kind is FaultKind.KillCoordinator or FaultKind.HangCoordinator ? await CoordinatorAsync() : Target();
         try
         {
             await (kind switch
             {
                 FaultKind.KillLeader or FaultKind.KillCoordinator => KillAsync(target, duration, cancellationToken),
-                FaultKind.HangLeader => HangAsync(target, isWriting: false, duration, cancellationToken),
-                FaultKind.HangWriting => HangAsync(target, isWriting: true, duration, cancellationToken),
+                FaultKind.HangLeader => HangAsync(target, _freezer.FreezeBeforeWriteAsync, duration, cancellationToken),
+                FaultKind.HangWriting => HangAsync(target, _freezer.FreezeWritingAsync, duration, cancellationToken),
+                FaultKind.HangCoordinator => HangAsync(target, _freezer.FreezeAsync, duration, cancellationToken),
+                FaultKind.LoseMajority => LoseMajorityAsync(target, duration, cancellationToken),
                 FaultKind.CutLeader => CutAsync(target, duration, cancellationToken),
                 FaultKind.LossyLinks => ShapeAsync(
                     target,
@@ -67,21 +70,31 @@ internal sealed class FaultInjector(Column column)
         }
     }
 
+    /// <summary>
+    /// A fault for the coordinator must not hit the leader, and after an outage one member can keep both roles for minutes. In that case,
+    /// this hands the leadership over and returns true.
+    /// </summary>
+    public async Task<bool> SeparateRolesAsync(CancellationToken cancellationToken) =>
+        column.Leader?.Instance.Member == column.State.Coordinator
+        && (await column.HandOverAsync("the coordinator is about to fail", cancellationToken)).Done;
+
     private async Task KillAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        column.Log.Add($"{target} was killed (SIGKILL)");
+        column.Log.Add($"{target} was killed");
         Kill(target);
         await DelayAsync(duration, cancellationToken);
     }
 
-    private async Task HangAsync(string target, bool isWriting, TimeSpan duration, CancellationToken cancellationToken)
+    private async Task HangAsync(
+        string target,
+        Func<string, CancellationToken, Task<MemberFreeze>> freezeAsync,
+        TimeSpan duration,
+        CancellationToken cancellationToken)
     {
-        var freeze = isWriting
-            ? await _freezer.FreezeWritingAsync(target, cancellationToken)
-            : await _freezer.FreezeBeforeWriteAsync(target, cancellationToken);
+        var freeze = await freezeAsync(target, cancellationToken);
         column.Ledger.Frozen(column.Instance(target), freeze.AtNanoseconds);
-        column.Note(target, "frozen");
-        column.Log.Add($"{target} was frozen (SIGSTOP){(freeze.HasLock ? " while holding the database lock" : "")}");
+        column.Note(target, "frozen", freeze.AtNanoseconds);
+        column.Log.Add($"{target} was frozen{(freeze.HasLock ? " while holding the database lock" : "")}");
         try
         {
             await DelayAsync(duration, cancellationToken);
@@ -90,7 +103,7 @@ internal sealed class FaultInjector(Column column)
         {
             column.Ledger.Resumed(column.Instance(target), BootClock.NowNanoseconds);
             Cluster.Member(target).Send(ProcessSignal.Continue);
-            column.Log.Add($"{target} resumed (SIGCONT)");
+            column.Log.Add($"{target} resumed");
         }
     }
 
@@ -151,8 +164,12 @@ internal sealed class FaultInjector(Column column)
 
     private async Task StopAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        column.Log.Add($"{target} is shutting down (SIGTERM)");
-        column.Ledger.Terminated(column.Instance(target));
+        column.Log.Add($"{target} is shutting down");
+        if (column.Leader?.Instance.Member == target)
+        {
+            column.Ledger.PlanEnd(BootClock.NowNanoseconds);
+        }
+
         Cluster.Member(target).Send(ProcessSignal.Terminate);
         column.Note(target, "stopping");
         await Cluster.Member(target).Exited.WaitAsync(StopTimeout, TimeProvider.System, cancellationToken);
@@ -162,19 +179,42 @@ internal sealed class FaultInjector(Column column)
     private async Task HandOverAndStopAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
         column.Log.Add($"An operator started a handover from {target}");
-        await column.HandOverAsync(cancellationToken);
+        await column.HandOverAsync("a planned stop follows", cancellationToken);
         await StopAsync(target, duration, cancellationToken);
     }
 
     private async Task RestartAllAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
-        column.Log.Add("All members were killed (SIGKILL)");
+        column.Log.Add("All members were killed");
         foreach (var name in Cluster.Names)
         {
             Kill(name);
         }
 
         await DelayAsync(duration, cancellationToken);
+    }
+
+    /// <summary>Restarts only one member at first, to show that a majority is enough.</summary>
+    private async Task LoseMajorityAsync(string leader, TimeSpan duration, CancellationToken cancellationToken)
+    {
+        string[] others = [.. Cluster.Names.Where(name => name != leader)];
+        column.Log.Add($"{string.Join(" and ", others)} were killed");
+        Array.ForEach(others, Kill);
+        await Task.WhenAll(others.Select(name => Cluster.Member(name).Exited).Append(DelayAsync(duration, cancellationToken)));
+        Restart(others[0]);
+
+        var deadline = BootClock.NowNanoseconds + RecoveryTimeout.TotalNanoseconds;
+        while (column.Leader is null && column.State.Request is null && BootClock.NowNanoseconds < deadline)
+        {
+            await Task.Delay(Slice, TimeProvider.System, cancellationToken);
+        }
+    }
+
+    private void Restart(string name)
+    {
+        column.Start(name);
+        column.Note(name, null);
+        column.Log.Add($"{name} was restarted");
     }
 
     private void Kill(string name)
@@ -197,8 +237,7 @@ internal sealed class FaultInjector(Column column)
             Cluster.Member(name).Send(ProcessSignal.Continue);
             if (!Cluster.Running.Contains(name))
             {
-                column.Start(name);
-                column.Log.Add($"{name} was restarted");
+                Restart(name);
             }
 
             column.Note(name, null);

@@ -52,4 +52,12 @@ internal enum FaultKind
     /// <summary>Kills all members and restarts them together.</summary>
     [JsonStringEnumMemberName("restart-all")]
     RestartAll,
+
+    /// <summary>Freezes the coordinator.</summary>
+    [JsonStringEnumMemberName("hang-coordinator")]
+    HangCoordinator,
+
+    /// <summary>Kills every member but the leader, and restarts them one after the other.</summary>
+    [JsonStringEnumMemberName("lose-majority")]
+    LoseMajority,
 }

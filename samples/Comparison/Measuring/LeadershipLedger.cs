@@ -12,7 +12,8 @@ internal sealed class LeadershipLedger
     private readonly SortedDictionary<long, Leadership> _leaderships = [];
     private readonly Dictionary<ProcessInstance, long> _exits = [];
     private readonly Dictionary<ProcessInstance, (long From, long? To)> _freezes = [];
-    private readonly HashSet<ProcessInstance> _terminated = [];
+    private readonly Dictionary<long, long> _plannedEnds = [];
+    private readonly List<Lease> _leases = [];
     private readonly List<(ProcessInstance Instance, long At, long Term)> _observations = [];
 
     /// <summary>Adds record lines, in any order.</summary>
@@ -36,12 +37,12 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>Records that a process was sent SIGTERM.</summary>
-    public void Terminated(ProcessInstance instance)
+    /// <summary>Records that a handover or a graceful stop began in the latest term. Earlier vacancies remain unplanned.</summary>
+    public void PlanEnd(long at)
     {
         lock (_lock)
         {
-            _terminated.Add(instance);
+            _plannedEnds.TryAdd(_leaderships.Keys.LastOrDefault(), at);
         }
     }
 
@@ -104,13 +105,30 @@ internal sealed class LeadershipLedger
         }
     }
 
+    /// <summary>Returns the leaders' leases, in order.</summary>
+    public IReadOnlyList<Lease> Leases()
+    {
+        lock (_lock)
+        {
+            return
+            [
+                .. _leases.Select((lease, index) => lease with
+                {
+                    Ended = Math.Min(
+                        Math.Min(lease.Expires, _exits.GetValueOrDefault(lease.Instance, long.MaxValue)),
+                        _leases.ElementAtOrDefault(index + 1)?.Began ?? long.MaxValue),
+                }),
+            ];
+        }
+    }
+
     private Vacancy ToVacancy(LeaderSpan before, long ended, LeaderSpan? after, long now) => new()
     {
         Before = before,
         After = after,
         Began = ended,
         Until = after?.Began ?? now,
-        WasPlanned = _terminated.Contains(before.Instance),
+        WasPlanned = _plannedEnds.GetValueOrDefault(before.Term, long.MaxValue) <= ended,
         OldLeaderBack = after is null ? null : FindReturn(before.Instance, after),
     };
 
@@ -139,6 +157,13 @@ internal sealed class LeadershipLedger
                 break;
             case RecordKind.LeaderSeen when line.Leader is not null:
                 _observations.Add((instance, line.AtNanoseconds, line.Term!.Value));
+                break;
+            case RecordKind.LeaseRenewed
+                when _leases is [.., var last] && last.Instance == instance && line.AtNanoseconds - last.Renewed < Lease.Overdue:
+                _leases[^1] = last with { Renewed = line.AtNanoseconds, Expires = line.EndNanoseconds!.Value };
+                break;
+            case RecordKind.LeaseRenewed:
+                _leases.Add(new Lease(instance, line.AtNanoseconds, line.AtNanoseconds, line.EndNanoseconds!.Value));
                 break;
         }
     }

@@ -16,7 +16,7 @@ internal sealed record Vacancy
     /// <summary>When the old leader's process was seen back in the cluster, if it was.</summary>
     public long? OldLeaderBack { get; init; }
 
-    /// <summary>Whether the old leader was stopped gracefully, in which case the promotion is never false.</summary>
+    /// <summary>Whether the old leader handed over or was stopped gracefully, in which case the promotion is never false.</summary>
     public required bool WasPlanned { get; init; }
 
     public double Seconds => (Until - Began) / 1e9;

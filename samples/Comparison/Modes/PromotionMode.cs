@@ -23,4 +23,13 @@ internal sealed record PromotionMode(string Key, string Title, string Says, para
         $"{Prefix}:Window=00:05:00");
 
     public static IReadOnlyList<PromotionMode> All { get; } = [Automatic, Approval, Limits];
+
+    /// <summary>Returns the approval policy with a timeout that promotes the candidate.</summary>
+    public static PromotionMode Delayed(double seconds) => new(
+        "delay",
+        FormattableString.Invariant($"Automatic after {seconds:0.#} s"),
+        "The candidate is promoted after a delay, unless the old leader returns or an operator decides first.",
+        $"{Prefix}:Policy=operator-approved",
+        $"{Prefix}:RequestTimeout={TimeSpan.FromSeconds(seconds)}",
+        $"{Prefix}:OnRequestTimeout=Promote");
 }

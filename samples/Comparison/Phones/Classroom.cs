@@ -1,12 +1,13 @@
 using System.Net;
 using System.Security.Cryptography;
+using Comparison.Experiments;
 using TaskDispatch.Records;
 
 namespace Comparison.Phones;
 
 /// <summary>
-/// Lets the class act as operators. A phone joins with the code on the projector and can then only approve or reject, once per ballot. A
-/// majority of the connected phones decides. Thread-safe.
+/// Lets the class act as operators. A phone joins with the code on the projector and can then only predict and vote. A majority
+/// of the connected phones decides. Thread-safe.
 /// </summary>
 internal sealed class Classroom
 {
@@ -106,9 +107,17 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Records a vote. Returns false if the phone has not joined or has already voted on this ballot.</summary>
+    public bool HasJoined(string phone)
+    {
+        lock (_lock)
+        {
+            return _phones.Contains(phone);
+        }
+    }
+
+    /// <summary>Records a vote. Returns false if the phone has not joined, or has already approved or rejected this ballot.</summary>
     /// <remarks><c>openedAt</c> is the time at which the request was opened, in nanoseconds.</remarks>
-    public bool TryVote(string phone, Ballot ballot, bool approves, long openedAt)
+    public bool TryVote(string phone, Ballot ballot, Choice choice, long openedAt)
     {
         lock (_lock)
         {
@@ -122,14 +131,18 @@ internal sealed class Classroom
                 _votes[ballot] = votes = [];
             }
 
-            var now = BootClock.NowNanoseconds;
-            var vote = new Vote(approves, now, (now - openedAt) / 1e9);
-            if (!votes.TryAdd(phone, vote))
+            if (votes.GetValueOrDefault(phone) is { Waits: false })
             {
                 return false;
             }
 
-            _reactions.Add(vote.ReactionSeconds);
+            var now = BootClock.NowNanoseconds;
+            var vote = votes[phone] = new Vote(choice, now, (now - openedAt) / 1e9);
+            if (!vote.Waits)
+            {
+                _reactions.Add(vote.ReactionSeconds);
+            }
+
             return true;
         }
     }
@@ -198,8 +211,8 @@ internal sealed class Classroom
         lock (_lock)
         {
             var votes = _votes.GetValueOrDefault(ballot) ?? [];
-            var approve = votes.Values.Count(vote => vote.Approves);
-            return new Tally(approve, votes.Count - approve, _connections.Keys.Union(votes.Keys).Count());
+            var (approve, wait) = (votes.Values.Count(vote => vote.Approves), votes.Values.Count(vote => vote.Waits));
+            return new Tally(approve, votes.Count - approve - wait, wait, _connections.Keys.Union(votes.Keys).Count());
         }
     }
 

@@ -3,13 +3,14 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Text.Json;
 using Comparison.Columns;
+using Comparison.Experiments;
 using Comparison.Serving;
 using TaskDispatch.Records;
 
 namespace Comparison.Phones;
 
 /// <summary>
-/// The endpoints that phones can reach over the network: their page, the open requests, and voting. The projector's page, its controls and
+/// The endpoints that phones can reach over the network: their page, predictions, and voting. The projector's page, its controls and
 /// the clusters stay on loopback.
 /// </summary>
 internal static class PhoneServer
@@ -35,13 +36,19 @@ internal static class PhoneServer
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "phone.html", "text/html; charset=utf-8");
         app.MapPageFile("/phone.css", "phone.css", "text/css; charset=utf-8");
-        app.MapScripts("phone", "words", "evidence");
+        app.MapScripts("phone", "predict", "words", "evidence");
         app.MapPost("/join", (JoinRequest call, HttpContext context) =>
         {
             var (phone, error) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);
             return phone is null ? Results.Problem(error, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
         });
         app.MapPost("/vote", async (VoteRequest call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
+        app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(
+            !classroom.HasJoined(call.Phone ?? "") ? StatusCodes.Status403Forbidden
+            : call.Guess is not { } guess || !Enum.IsDefined(guess) || stage.Columns.All(column => column.Mode.Key != call.Mode)
+                ? StatusCodes.Status400BadRequest
+            : stage.TryPredict(call.Key, call.Phone!, call.Mode, guess) ? StatusCodes.Status204NoContent
+            : StatusCodes.Status409Conflict));
         app.MapGet("/events", async (HttpContext context, string phone) =>
         {
             var stopping = app.Lifetime.ApplicationStopping;
@@ -82,7 +89,7 @@ internal static class PhoneServer
         }
 
         var ballot = new Ballot(call.Mode, call.Request, call.Revision);
-        if (!classroom.TryVote(call.Phone ?? "", ballot, call.Approves, request.SeenAt))
+        if (!classroom.TryVote(call.Phone ?? "", ballot, call.Choice, request.SeenAt))
         {
             return StatusCodes.Status403Forbidden;
         }
@@ -145,9 +152,43 @@ internal static class PhoneServer
         }
     }
 
+    /// <summary>Describes the open question, or else the phone's predictions for the latest experiment.</summary>
+    private static object? DescribePrediction(Stage stage, string phone)
+    {
+        var open = stage.Question;
+        var latest = open is null && stage.Experiments.All is [.., var last] ? last : null;
+        if ((open ?? latest?.Question) is not { } question)
+        {
+            return null;
+        }
+
+        var result = latest is null ? null : stage.Experiments.Results(BootClock.NowNanoseconds).ElementAtOrDefault(latest.Number - 1);
+        return new
+        {
+            IsOpen = open is not null,
+            question.Fault.Key,
+            question.Fault.Title,
+            question.Fault.Setup,
+            Clusters = stage.Columns.Select((column, index) =>
+            {
+                Guess? guess = question.Answers.TryGetValue((phone, column.Mode.Key), out var own) ? own : null;
+                double? seconds = result?.Modes[index] is { Guesses: not null } figures ? figures.WithoutLeaderSeconds : null;
+                return new
+                {
+                    Mode = column.Mode.Key,
+                    column.Mode.Title,
+                    Guess = guess,
+                    WithoutLeaderSeconds = seconds,
+                    IsRight = seconds is not null && guess == Guesses.RightFor(seconds.Value),
+                };
+            }),
+        };
+    }
+
     private static object Describe(Stage stage, Classroom classroom, string phone) => new
     {
         classroom.Present,
+        Prediction = DescribePrediction(stage, phone),
         IsSecret = stage.Experiments.FindSecret(BootClock.NowNanoseconds) is not null,
         Columns = stage.Columns.Select(column =>
         {

@@ -3,8 +3,9 @@ namespace Comparison.Phones;
 /// <summary>The votes on one ballot.</summary>
 /// <param name="Approve">The number of votes to approve.</param>
 /// <param name="Reject">The number of votes to reject.</param>
+/// <param name="Wait">The number of phones that wait. They can still approve or reject.</param>
 /// <param name="Voters">The number of phones that are connected or have voted.</param>
-internal sealed record Tally(int Approve, int Reject, int Voters)
+internal sealed record Tally(int Approve, int Reject, int Wait, int Voters)
 {
     /// <summary>The number of votes that make a majority.</summary>
     public int Needed => (Voters / 2) + 1;

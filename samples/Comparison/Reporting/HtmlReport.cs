@@ -12,21 +12,21 @@ internal static class HtmlReport
     {
         var body = new StringBuilder();
         body.Append("<h1>Automatic or operator-approved?</h1>");
-        body.Append("<p class=\"verdict\">").Append(Encode(report.Verdict())).Append("</p>");
-        body.Append(
-            "<h2>Yearly loss by operator reaction time <small>computed from the measurements below and the cost you choose</small></h2>");
+        body.Append(YearControls.Ask());
+        body.Append("<section id=\"answer\"><div class=\"verdict\" role=\"status\"><p id=\"pays\"></p><p id=\"losses\"></p></div>");
         body.Append("<div class=\"choose\"><div>")
             .Append(YearControls.Write(report))
-            .Append(Legend(report))
             .Append("</div><div id=\"year\">")
+            .Append(Legend(report, $"<span><span class=\"key delay\"></span>{Report.DelayTitle}</span>"))
             .Append(YearPlot(report))
-            .Append("</div></div><p id=\"pays\" role=\"status\"></p>");
+            .Append("</div></div>");
+        body.Append("<p>").Append(Encode(report.Verdict())).Append("</p>");
+        body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p></section>");
         foreach (var warning in report.Warnings)
         {
             body.Append("<p class=\"bad\">").Append(Encode(warning)).Append("</p>");
         }
 
-        body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p>");
         body.Append("<h2>Measured in this run</h2>");
         body.Append("<p>The same faults are injected at the same time into clusters of three real processes under the same load.</p>");
         body.Append(Table(ReportTables.Measured(report)));
@@ -94,6 +94,7 @@ internal static class HtmlReport
             plot.Line(key, points);
         }
 
+        plot.Line("delay", [(Report.FromSeconds, year.AfterDelay().LossMinutes), (Report.ToSeconds, year.AfterDelay().LossMinutes)]);
         foreach (var crossover in report.Crossovers)
         {
             plot.AddMarker(
@@ -153,25 +154,28 @@ internal static class HtmlReport
     private const string Style = """
         :root{font-size:clamp(16px,min(1.25vw,2vh),40px);color-scheme:light dark;
           --ink:#1a2230;--soft:#5b6678;--line:#d9dee6;--paper:#fff;
-          --automatic:#2563eb;--approval:#c2410c;--limits:#0f766e;--bad:#b91c1c}
+          --automatic:#2563eb;--approval:#c2410c;--limits:#0f766e;--delay:#7e22ce;--bad:#b91c1c}
         @media(prefers-color-scheme:dark){:root{--ink:#e6e9ef;--soft:#9aa5b5;--line:#333c4a;--paper:#12161d;
-          --automatic:#7aa2ff;--approval:#ff9d66;--limits:#4fd1c0;--bad:#ff8f8f}}
+          --automatic:#7aa2ff;--approval:#ff9d66;--limits:#4fd1c0;--delay:#d8a6ff;--bad:#ff8f8f}}
         body{font:1rem/1.5 system-ui,sans-serif;color:var(--ink);background:var(--paper);max-width:70rem;margin:1.5rem auto;padding:0 1rem}
         h1{font-size:1.9rem;line-height:1.2;margin:0 0 1rem}h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
         small{color:var(--soft);font-weight:400;font-size:.8em}
-        .verdict{font-size:1.1rem;border-left:4px solid var(--automatic);padding:.2rem 0 .2rem .8rem}
+        .verdict{font-size:1.2rem;border-left:4px solid var(--ink);padding:0 0 0 .8rem;margin:1.2rem 0 .6rem}.verdict p{margin:0}
+        #ask{font-size:1.4rem;min-height:calc(100vh - 14rem);padding-top:2rem}#ask h2{font-size:2.4rem;line-height:1.2}
+        #ask button{font:inherit;font-size:2rem;font-weight:700;min-width:9rem;padding:1rem;margin:0 .8rem .8rem 0;cursor:pointer;
+          color:inherit;background:none;border:2px solid var(--soft);border-radius:.7rem}
         .price{display:grid;grid-template-columns:max-content minmax(8rem,1fr) 5rem;gap:.4rem .8rem;align-items:center;font-size:1.05rem}
         @media(min-width:56rem){.choose{display:grid;grid-template-columns:17rem minmax(0,1fr);gap:0 1.5rem;align-items:center}
-          .choose .price{grid-template-columns:1fr 4rem}.choose label{grid-column:1/-1}.choose .legend>span{display:block}}
+          .choose .price{grid-template-columns:1fr 4rem}.choose label{grid-column:1/-1}.choose .legend{margin:.3rem 0 0}}
         input{accent-color:var(--automatic)}
-        .price output{font-weight:600}#pays{font-size:1.15rem;font-weight:600;margin:.5rem 0}
+        .price output{font-weight:600}#pays{font-size:1.45rem;font-weight:700;line-height:1.3}
         .good{color:var(--limits)}.bad{color:var(--bad)}
         .scroll{overflow-x:auto}table{width:100%;border-collapse:collapse;font-size:.9rem;font-variant-numeric:tabular-nums}
         th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid var(--line);white-space:nowrap}
         th{color:var(--soft);font-weight:500;white-space:normal;vertical-align:bottom;line-height:1.25}
         svg{width:100%;height:auto;display:block}.line{fill:none;stroke-width:2.2;stroke-linejoin:round}
         .automatic{stroke:var(--automatic);--c:var(--automatic)}.approval{stroke:var(--approval);--c:var(--approval)}
-        .limits{stroke:var(--limits);--c:var(--limits);stroke-dasharray:6 4}
+        .limits{stroke:var(--limits);--c:var(--limits);stroke-dasharray:6 4}.delay{stroke:var(--delay);--c:var(--delay)}
         .grid,.tick{stroke:var(--line)}.label{fill:var(--soft);font-size:12px}.mark{stroke:var(--ink);stroke-dasharray:3 3}
         .answer{stroke:var(--ink);stroke-width:2;opacity:.6}
         .marktext{fill:var(--ink);font-size:12px;paint-order:stroke;stroke:var(--paper);stroke-width:4px}

@@ -19,6 +19,8 @@ internal sealed record Report(
 
     public const double ToSeconds = 4 * 3600;
 
+    public const string DelayTitle = "Automatic after a delay";
+
     public YearlyProjection Year => new(Outcomes, Script.Year);
 
     /// <summary>One yearly projection per freeze duration. The first uses the script's assumptions.</summary>
@@ -42,7 +44,7 @@ internal sealed record Report(
 
     public string Title(string mode) => Modes.Single(found => found.Key == mode).Title;
 
-    /// <summary>Returns the summary. It starts with the break-even cost, which does not depend on the assumed cost.</summary>
+    /// <summary>Returns the summary. It names no winner, because that depends on the cost of a false promotion.</summary>
     public string Verdict()
     {
         if (Outcomes.All(outcome => outcome.PerYear == 0))
@@ -52,9 +54,13 @@ internal sealed record Report(
 
         var reaction = Script.Operator.MedianSeconds;
         var (automatic, approval) = (Year.Of(PromotionMode.Automatic.Key, reaction), Year.Of(PromotionMode.Approval.Key, reaction));
+        var delayed = Year.AfterDelay();
         return $"{BreakEven(reaction)} Yearly downtime: {Words.Number(automatic.DowntimeMinutes)} minutes with automatic, " +
-            $"{Words.Number(approval.DowntimeMinutes)} with operator-approved; " +
-            FormattableString.Invariant($"false promotions: {automatic.FalsePromotions:0.#} and {approval.FalsePromotions:0.#}.");
+            $"{Words.Number(approval.DowntimeMinutes)} with operator-approved, {Words.Number(delayed.DowntimeMinutes)} with automatic " +
+            $"after {Words.Time(Script.Year.DelaySeconds)}; " +
+            FormattableString.Invariant(
+                $"false promotions: {automatic.FalsePromotions:0.#}, {approval.FalsePromotions:0.#} and {delayed.FalsePromotions:0.#}. ") +
+            "The simulated operator ignores the evidence and avoids a false promotion only by being late, which a delay does as well.";
     }
 
     /// <summary>Describes the minimum cost of a false promotion at which approval pays off.</summary>
@@ -90,8 +96,9 @@ internal sealed record Report(
     public string WhatIsLost() =>
         "The loss is the time without a leader plus a cost for each false promotion, which replaces a leader that was alive " +
         $"and back within {Words.Time(Script.Year.FalseWithinSeconds)}. This program cannot measure that cost, which includes " +
-        "cold caches, repeated work and investigation. Use your own estimate; " +
-        $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)} is an assumption.";
+        "cold caches, repeated work and investigation. Use your own estimate; the table of the yearly projection assumes " +
+        $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)}. Automatic after a delay is the approval policy with " +
+        "OnRequestTimeout=Promote, so it is computed from the measurements of that cluster.";
 
     private static bool IsDisturbed(ScenarioOutcome outcome) =>
         FaultCatalog.All.FirstOrDefault(fault => fault.Key == outcome.Fault) is { } fault

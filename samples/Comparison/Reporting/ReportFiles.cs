@@ -34,6 +34,7 @@ internal static class ReportFiles
         {
             Verdict = report.Verdict(),
             report.Crossovers,
+            AfterDelay = report.Year.AfterDelay(),
             Years = report.Modes.SelectMany(mode => report.Script.Year.ReactionMinutes.Select(minutes => new
             {
                 Mode = mode.Key,

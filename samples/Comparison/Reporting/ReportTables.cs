@@ -65,6 +65,7 @@ internal static class ReportTables
             if (mode == PromotionMode.Automatic)
             {
                 rows.Add(Row(mode.Title, "any", report.Year.Of(mode.Key, Report.FromSeconds)));
+                rows.Add(Row($"Automatic after {Words.Time(report.Script.Year.DelaySeconds)}", "any", report.Year.AfterDelay()));
                 continue;
             }
 

@@ -3,13 +3,26 @@ using Comparison.Serving;
 
 namespace Comparison.Reporting;
 
-/// <summary>The report's sliders for the cost of a false promotion, the operator's reaction time and the freeze duration.</summary>
+/// <summary>The report's controls: the cost of a false promotion, the reaction time, the delay and the freeze duration.</summary>
 internal static class YearControls
 {
     /// <summary>The number of reaction times sampled for each curve.</summary>
     private const int Points = 120;
 
+    /// <summary>Losses within this share of each other count as equal, because the measurements vary by more.</summary>
+    private const double Tie = 0.1;
+
+    private static readonly int[] Prices = [0, 5, 60, 300, 3600];
+
     private static readonly string Code = PageFiles.Read("report/year.js");
+
+    /// <summary>Returns the question that the script shows in place of the verdict, until the reader has chosen a cost.</summary>
+    public static string Ask() => $"""
+        <section id="ask" hidden><h2>What does one false promotion cost you?</h2>
+        <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Which policy is better
+        depends on that cost, and this program cannot measure it. Choose the downtime that would be just as bad:</p>
+        <p>{string.Concat(Prices.Select(price => $"<button type=\"button\" value=\"{price}\">{Words.Time(price)}</button>"))}</p></section>
+        """;
 
     /// <summary>Returns the sliders.</summary>
     public static string Write(Report report) => $"""
@@ -20,6 +33,9 @@ internal static class YearControls
         <label for="reaction">Operator reaction time</label>
         <input type="range" id="reaction" min="0" max="100" step="1">
         <output id="reaction-words">{Words.Time(report.Script.Operator.MedianSeconds)}</output>
+        <label for="delay">Delay before promoting</label>
+        <input type="range" id="delay" min="0" max="100" step="1">
+        <output id="delay-words">{Words.Time(report.Script.Year.DelaySeconds)}</output>
         {FreezeSlider(report)}
         </div>
         """;
@@ -34,7 +50,8 @@ internal static class YearControls
             .ToArray();
         var figures = new
         {
-            price = report.Script.Year.MinutesPerFalsePromotion * 60,
+            tie = Tie,
+            delay = report.Script.Year.DelaySeconds,
             reaction = report.Script.Operator.MedianSeconds,
             reactions = reactions.Select(Round),
             freezes = report.FreezeChoices.Select(choice => new

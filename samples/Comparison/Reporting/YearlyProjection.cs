@@ -1,3 +1,4 @@
+using Comparison.Modes;
 using Comparison.Scripting;
 
 namespace Comparison.Reporting;
@@ -17,6 +18,9 @@ internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, 
 
     /// <summary>Projects a mode without on-call staff, so that faults at night wait until the morning.</summary>
     public YearFigures WithoutNightShift(string mode, double reactionSeconds) => Of(mode, reactionSeconds, 0, year.MorningMinutes * 60);
+
+    /// <summary>Projects automatic promotion after a delay, which is the approval policy with a timer in place of the operator.</summary>
+    public YearFigures AfterDelay() => Of(PromotionMode.Approval.Key, year.DelaySeconds, 0, year.DelaySeconds);
 
     /// <summary>
     /// Returns the reaction times, in seconds, at which the mode with fewer lost minutes changes, each with the better mode above it.

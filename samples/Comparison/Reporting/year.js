@@ -4,7 +4,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 const LEFT = 56, RIGHT = 706, TOP = 16, BOTTOM = 256, LINES = 4, MOST_PRICE = 3600, MOST_REACTION = 14400;
 const $ = id => document.getElementById(id);
 const plot = document.querySelector('#year svg');
-const { reactions, freezes } = figures;
+const { reactions, freezes, tie } = figures;
 let modes, automatic, approval;
 
 function chooseFreezes(index) {
@@ -45,7 +45,9 @@ function roundStep(least) {
   return [1, 2, 2.5, 5, 10].map(factor => factor * power).find(step => step >= least * (1 - 1e-9));
 }
 
-function draw(price, reaction) {
+const lossAt = (mode, seconds, price) => at(mode.minutes, seconds) + at(mode.mistakes, seconds) * price / 60;
+
+function draw(price, reaction, delay) {
   const loss = (mode, index) => mode.minutes[index] + mode.mistakes[index] * price / 60;
   const step = roundStep(Math.max(1, 2 * loss(automatic, 0)) / LINES), most = step * LINES;
   const yOf = value => BOTTOM - (BOTTOM - TOP) * value / most;
@@ -58,34 +60,46 @@ function draw(price, reaction) {
     const inside = reactions.map((value, index) => [xOf(value), yOf(loss(mode, index))]).filter(([, y]) => y >= TOP - 1);
     element('polyline', { class: `line ${mode.key}`, points: inside.map(point => point.map(value => value.toFixed(1)).join(',')).join(' ') });
   }
+  const delayed = yOf(lossAt(approval, delay, price));
+  if (delayed >= TOP) element('polyline', { class: 'line delay', points: `${LEFT},${delayed} ${RIGHT},${delayed}` });
   for (const answer of answers) element('line', { class: 'answer', x1: xOf(answer), x2: xOf(answer), y1: BOTTOM - 16, y2: BOTTOM });
   element('line', { class: 'mark', x1: xOf(reaction), x2: xOf(reaction), y1: TOP, y2: BOTTOM });
   const isRight = xOf(reaction) < (LEFT + RIGHT) / 2;
   element('text', { class: 'marktext', x: xOf(reaction) + (isRight ? 5 : -5), y: TOP + 12, 'text-anchor': isRight ? 'start' : 'end' }, reaction === median ? `class median: ${words(reaction)}` : `reaction time: ${words(reaction)}`);
 }
 
-function show(price, reaction) {
-  const avoided = at(automatic.mistakes, reaction) - at(approval.mistakes, reaction);
-  const longer = at(approval.minutes, reaction) - at(automatic.minutes, reaction);
-  const breakEven = longer * 60 / avoided;
-  $('price-words').textContent = words(price);
-  $('reaction-words').textContent = words(reaction);
-  $('pays').textContent = avoided < 1e-9 ? 'At this reaction time, approval prevents no false promotions, so automatic is better at any cost.'
-    : breakEven <= 0 ? 'At this reaction time, approval pays off at any cost.'
-    : `With these settings, ${price > breakEven ? 'approval' : 'automatic promotion'} loses less. Approval pays off above ${words(breakEven)} per false promotion.`;
-  draw(price, reaction);
+function verdictOf(price, reaction, delay) {
+  const [now, approved, delayed] = [lossAt(automatic, reaction, price), lossAt(approval, reaction, price), lossAt(approval, delay, price)];
+  const winner = now <= Math.min(approved, delayed) ? 'Immediate automatic promotion loses least.'
+    : Math.abs(approved - delayed) <= tie * approved ? `Waiting pays off, but a delay of ${words(delay)} does as well as an operator.`
+    : delayed < approved ? `Automatic promotion after ${words(delay)} loses least.`
+    : `Approval loses least, but only by its timing: a delay of ${words(reaction)} would do the same.`;
+  return [winner, `Minutes lost per year: ${short(now)} if immediate, ${short(approved)} with approval, ${short(delayed)} after the delay.`];
+}
+
+function show({ price, reaction, delay }) {
+  for (const [name, value] of Object.entries({ price, reaction, delay })) $(`${name}-words`).textContent = words(value);
+  [$('pays').textContent, $('losses').textContent] = verdictOf(price, reaction, delay);
+  draw(price, reaction, delay);
 }
 
 if (plot && automatic && approval) {
-  let chosen = [figures.price, median ?? figures.reaction];
-  $('price').value = placeOf(chosen[0], MOST_PRICE);
-  $('reaction').value = placeOf(chosen[1], MOST_REACTION);
-  $('price').addEventListener('input', event => show(...chosen = [priceOf(Number(event.target.value)), chosen[1]]));
-  $('reaction').addEventListener('input', event => show(...chosen = [chosen[0], reactionOf(Number(event.target.value))]));
+  const chosen = { price: 0, reaction: median ?? figures.reaction, delay: figures.delay };
+  for (const [name, valueOf, most] of [['price', priceOf, MOST_PRICE], ['reaction', reactionOf, MOST_REACTION], ['delay', reactionOf, MOST_REACTION]]) {
+    $(name).value = placeOf(chosen[name], most);
+    $(name).addEventListener('input', event => show(Object.assign(chosen, { [name]: valueOf(Number(event.target.value)) })));
+  }
   $('freeze')?.addEventListener('input', event => {
     chooseFreezes(Number(event.target.value));
     $('freeze-words').textContent = freezes[event.target.value].words;
-    show(...chosen);
+    show(chosen);
   });
-  show(...chosen);
+  $('ask').addEventListener('click', ({ target }) => {
+    if (!target.matches('button')) return;
+    $('price').value = placeOf(chosen.price = Number(target.value), MOST_PRICE);
+    [$('ask').hidden, $('answer').hidden] = [true, false];
+    show(chosen);
+    $('price').focus({ preventScroll: true });
+  });
+  [$('ask').hidden, $('answer').hidden] = [false, true];
 }

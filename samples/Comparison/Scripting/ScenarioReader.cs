@@ -74,7 +74,8 @@ internal static class ScenarioReader
             section.Number("morningMinutes", 0, 24 * 60),
             section.Number("falseWithinSeconds", 0, 3600),
             section.Number("minutesPerFalsePromotion", 0, 24 * 60),
-            section.Numbers("reactionMinutes", 0, 24 * 60));
+            section.Numbers("reactionMinutes", 0, 24 * 60),
+            section.Number("delaySeconds", 1, 3600, YearSettings.DefaultDelaySeconds));
         section.Finish();
         return settings;
     }

@@ -9,9 +9,14 @@ namespace Comparison.Scripting;
 /// investigation.
 /// </param>
 /// <param name="ReactionMinutes">The operator reaction times listed in the table.</param>
+/// <param name="DelaySeconds">The delay of the policy that promotes automatically after a delay.</param>
 internal sealed record YearSettings(
     double NightShare,
     double MorningMinutes,
     double FalseWithinSeconds,
     double MinutesPerFalsePromotion,
-    IReadOnlyList<double> ReactionMinutes);
+    IReadOnlyList<double> ReactionMinutes,
+    double DelaySeconds = YearSettings.DefaultDelaySeconds)
+{
+    public const double DefaultDelaySeconds = 15;
+}

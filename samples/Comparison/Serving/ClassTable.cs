@@ -37,10 +37,11 @@ internal static class ClassTable
     private static string Totals(string title, PromotionMode mode, ExperimentResult[] results)
     {
         ExperimentFigures[] all = [.. results.Select(result => Of(result, mode))];
-        Verdict[] verdicts = [.. all.Select(figures => figures.Verdict).OfType<Verdict>()];
+        Verdict[] verdicts =
+            [.. all.Select(figures => figures.Verdict).OfType<Verdict>().Where(verdict => verdict.IsRight is not null)];
         var surprises = verdicts.Length == 0
             ? ""
-            : $", right in {verdicts.Count(verdict => verdict.IsRight)} of {Count(verdicts.Length, "surprise")}";
+            : $", right in {verdicts.Count(verdict => verdict.IsRight == true)} of {Count(verdicts.Length, "surprise")}";
         return $"<div class=\"{mode.Key}\"><p>{title}</p>" +
             $"<p><b>{Seconds(all.Sum(figures => figures.WithoutLeaderSeconds))}</b> without a leader</p>" +
             $"<p>{Count(all.Sum(figures => figures.FalsePromotions), "false promotion")}{surprises}</p></div>";
@@ -48,14 +49,15 @@ internal static class ClassTable
 
     private static string Row(ClassResult row)
     {
-        var (result, approve, reject) = row;
+        var (result, approve, reject, wait) = row;
         var title = (result.IsSurprise ? "Surprise: " : "") + WebUtility.HtmlEncode(result.Title)
             + (result.Seconds is { } length ? string.Create(CultureInfo.InvariantCulture, $", {length} s") : "")
             + Note(!result.HasFence, "No fence", "bad")
+            + Note(result.LacksLateWrite, "No late write occurred", "bad")
             + Note(result.IsDisturbed, "Disturbed, not in the totals", "bad");
         return $"<tr><td>{title}</td><td>{Cell(Of(result, PromotionMode.Approval))}</td>" +
             $"<td>{Cell(Of(result, PromotionMode.Automatic))}</td>" +
-            $"<td>{(approve + reject == 0 ? "" : $"{approve} approve, {reject} reject")}</td></tr>";
+            $"<td>{(approve + reject + wait == 0 ? "" : $"{approve} approve, {reject} reject, {wait} wait")}</td></tr>";
     }
 
     private static string Cell(ExperimentFigures figures)
@@ -63,8 +65,9 @@ internal static class ClassTable
         var (twice, rejected) = figures.LateWrites;
         return Seconds(figures.WithoutLeaderSeconds)
             + (figures.Predicted is { } predicted ? $" (predicted {Seconds(predicted)})" : "")
+            + Note(figures.Guesses?.All > 0, $"{figures.Guesses?.Right} of {figures.Guesses?.All} predicted it", "")
             + (figures.Verdict is { } verdict
-                ? Note(isShown: true, verdict.Text, verdict.IsRight ? "good" : "bad")
+                ? Note(isShown: true, verdict.Text, verdict.IsRight switch { true => "good", false => "bad", null => "" })
                 : Note(figures.FalsePromotions > 0, Count(figures.FalsePromotions, "false promotion"), "bad"))
             + Note(twice > 0, $"{Count(twice, "task")} processed twice", "bad")
             + Note(rejected > 0, $"{Count(rejected, "late write")} rejected", "good");

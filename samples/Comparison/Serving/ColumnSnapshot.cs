@@ -3,6 +3,7 @@ using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Modes;
 using Comparison.Phones;
+using Comparison.Replaying;
 
 namespace Comparison.Serving;
 
@@ -58,6 +59,18 @@ internal sealed record ColumnSnapshot
 
     /// <summary>The leaderships in the plot.</summary>
     public required IReadOnlyList<LeadershipSnapshot> Led { get; init; }
+
+    /// <summary>The coordinators in the plot.</summary>
+    public required IReadOnlyList<LeadershipSnapshot> Coordinators { get; init; }
+
+    /// <summary>The leases in the plot.</summary>
+    public required IReadOnlyList<LeaseSnapshot> Leases { get; init; }
+
+    /// <summary>The lease that is about to expire, or null.</summary>
+    public required Countdown? Countdown { get; init; }
+
+    /// <summary>The Raft election of the latest experiment, or null if there was none.</summary>
+    public required Replay? Replay { get; init; }
 
     /// <summary>The votes within the plot's time span.</summary>
     public required IReadOnlyList<VoteSnapshot> Votes { get; init; }
@@ -121,6 +134,12 @@ internal sealed record ColumnSnapshot
             PerSecondAgo = live.PerSecondAgo,
             Vacancies = live.Vacancies,
             Led = live.Led,
+            Coordinators = live.Coordinators,
+            Leases = live.Leases,
+            Countdown = secret is null ? Countdown.Of(column, now) : null,
+            Replay = window is null || secret is not null
+                ? null
+                : ReplayBuilder.Build(column.Cluster.Names, column.Raft.Events, column.Ledger.Spans(), window.Experiment.Began, window.End),
             Votes = live.Votes,
             Experiment = window is null ? null : Plot(window.End, window.Seconds),
             IsCovered = isCovered,

@@ -9,7 +9,8 @@ namespace Comparison.Serving;
 /// <param name="End">The end of the period so far, in nanoseconds.</param>
 internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experiment, [property: JsonIgnore] long End)
 {
-    private const double SecondsBefore = 4;
+    public const double SecondsBefore = 4;
+
     private const double SecondsAfter = 6;
 
     /// <summary>Limits the plot's data if a request is left open for a long time.</summary>

@@ -17,7 +17,9 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
     /// <exception cref="FormatException">The port of the page is in use.</exception>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
-        var modes = PromotionMode.All.Where(mode => command.Three || mode != PromotionMode.Limits);
+        PromotionMode[] modes = command.DelaySeconds is { } delay
+            ? [PromotionMode.Automatic, PromotionMode.Approval, PromotionMode.Delayed(delay)]
+            : [.. PromotionMode.All.Where(mode => command.Three || mode != PromotionMode.Limits)];
         var columns = modes.Select(mode => new Column(mode, Workload)).ToArray();
         try
         {
@@ -31,6 +33,12 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
             await using var phones = await ServePhonesAsync(stage, cancellationToken);
             console.WriteLine($"Starting {columns.Length} clusters of three processes. The page shows the progress.");
             await start.RunAsync(cancellationToken);
+            foreach (var column in columns)
+            {
+                // Not through Spectre, which would wrap the path.
+                Console.WriteLine($"Logs of the {column.Mode.Key} cluster: {column.Cluster.Directory}");
+            }
+
             console.MarkupLine("[bold]Ready.[/] Press Ctrl+C to stop.");
             await app.WaitForShutdownAsync(cancellationToken);
             return 0;
@@ -54,7 +62,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         stage.PhoneAddress = PhoneServer.Address(app);
         var address = stage.PhoneAddress ?? "(this machine has no network address)";
         console.MarkupInterpolated($"Phones can join at [bold]{address}[/], code [bold]{classroom.Code}[/]. ");
-        console.WriteLine("A phone can only approve or reject requests.");
+        console.WriteLine("A phone can only predict and vote.");
         return app;
     }
 

@@ -16,12 +16,16 @@ internal static class PageRoutes
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "index.html", "text/html; charset=utf-8");
         app.MapPageFile("/page.css", "page.css", "text/css; charset=utf-8");
-        app.MapScripts("page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence");
+        app.MapPageFile("/replay.css", "replay.css", "text/css; charset=utf-8");
+        app.MapScripts(
+            "page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence", "replay", "cluster");
         app.MapGet("/faults", () => FaultCatalog.All.Append(Surprise.Info).Select(fault => new
         {
             fault.Key,
             fault.Title,
             fault.Label,
+            fault.Variant,
+            fault.IsAboutRaft,
             fault.Asks,
             fault.Setup,
             fault.Watch,
@@ -35,7 +39,7 @@ internal static class PageRoutes
             : Results.NotFound());
         app.MapGet("/events", context => StreamAsync(context, stage, app.Lifetime.ApplicationStopping));
         app.MapPost("/faults/{key}", (string key, FaultRequest call) =>
-            FaultCatalog.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key) is not { } fault ? Results.NotFound()
+            Find(key) is not { } fault ? Results.NotFound()
             : call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem
                 ? Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest)
             : stage.Inject(
@@ -46,6 +50,16 @@ internal static class PageRoutes
                 is { } error
                 ? Results.Problem(error, statusCode: StatusCodes.Status409Conflict)
             : Results.Accepted());
+        app.MapPost("/questions/{key}", (string key) =>
+        {
+            if (Find(key) is not { } fault)
+            {
+                return Results.NotFound();
+            }
+
+            stage.Ask(fault);
+            return Results.NoContent();
+        });
         app.MapPost("/end-fault", () => stage.TryEnd() ? Results.NoContent() : Results.Conflict());
         app.MapPost("/fence", async (FenceRequest call, CancellationToken cancellationToken) =>
         {
@@ -70,6 +84,8 @@ internal static class PageRoutes
                 ? Results.Json(await column.PromoteAsync(member, cancellationToken), Json)
                 : Results.NotFound());
     }
+
+    private static FaultInfo? Find(string key) => FaultCatalog.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key);
 
     private static async Task StreamAsync(HttpContext context, Stage stage, CancellationToken stopping)
     {

@@ -53,7 +53,12 @@ internal sealed record Snapshot(
             [.. stage.Columns.Select(column => ColumnSnapshot.Of(column, stage.Classroom, window, isSecret, now))],
             results,
             stage.Classroom is { } classroom
-                ? new PhoneSnapshot(stage.PhoneAddress, classroom.Code, classroom.Present, Median(classroom.Reactions))
+                ? new PhoneSnapshot(
+                    stage.PhoneAddress,
+                    classroom.Code,
+                    classroom.Present,
+                    Median(classroom.Reactions),
+                    stage.Question is { } question ? QuestionSnapshot.Of(question, stage.Columns.Select(column => column.Mode.Key)) : null)
                 : null);
     }
 

@@ -31,6 +31,9 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     /// <summary>The active fault, or null.</summary>
     public FaultInfo? Playing { get; private set; }
 
+    /// <summary>The experiment that the phones can predict, or null until the teacher selects the next one.</summary>
+    public Question? Question { get; private set; } = new(FaultCatalog.All[0]);
+
     /// <summary>The leaderless cluster that needs a decision before the next experiment, or null.</summary>
     public string? Undecided => Playing is null && WaitsFor() is null
         ? Columns.FirstOrDefault(column => column.Leader is null)?.Mode.Title
@@ -53,10 +56,39 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
             }
 
             Playing = isSurprise ? Surprise.Info : fault;
-            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds);
+            var question = Question?.Fault == Playing ? Question : null;
+            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds, question);
+            Question = null;
             _endEarly = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _injection = Task.Run(() => InjectAsync(fault, duration, _endEarly.Task));
             return null;
+        }
+    }
+
+    /// <summary>Lets the phones predict an experiment. Has no effect while a fault is active.</summary>
+    public void Ask(FaultInfo fault)
+    {
+        lock (_lock)
+        {
+            if (Playing is null && Question?.Fault != fault)
+            {
+                Question = new Question(fault);
+            }
+        }
+    }
+
+    /// <summary>Records or changes a phone's prediction. Returns false if that experiment is not the open question.</summary>
+    public bool TryPredict(string key, string phone, string mode, Guess guess)
+    {
+        lock (_lock)
+        {
+            if (Question is null || Question.Fault.Key != key)
+            {
+                return false;
+            }
+
+            Question = Question with { Answers = Question.Answers.SetItem((phone, mode), guess) };
+            return true;
         }
     }
 
@@ -102,6 +134,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
             _before.AddRange(Current());
             Experiments.Clear();
             Classroom?.StartOver();
+            Question ??= new Question(FaultCatalog.All[0]);
         }
 
         await Task.WhenAll(Columns.Select(column => column.StartOverAsync(cancellationToken)));
@@ -116,12 +149,20 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     }
 
     private IReadOnlyList<ClassResult> Current() =>
-        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Approves))], BootClock.NowNanoseconds);
+        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Choice))], BootClock.NowNanoseconds);
 
     private async Task InjectAsync(FaultInfo fault, TimeSpan duration, Task endEarly)
     {
         try
         {
+            if (fault.IsAboutRaft
+                && (await Task.WhenAll(Columns.Select(column => column.Faults.SeparateRolesAsync(_stop.Token)))).Contains(true))
+            {
+                // Keep the handover out of the experiment's plot and result.
+                await Task.Delay(TimeSpan.FromSeconds(ExperimentWindow.SecondsBefore + 1), TimeProvider.System, _stop.Token);
+                Experiments.Postpone(BootClock.NowNanoseconds);
+            }
+
             await Task.WhenAll(Columns.Select(column => column.Faults.ApplyAsync(fault.Kind, duration, endEarly, _stop.Token)));
         }
         catch (Exception error) when (error is OperationCanceledException or TimeoutException)

@@ -1,5 +1,6 @@
 using Comparison.Columns;
 using Comparison.Experiments;
+using Comparison.Measuring;
 using Comparison.Phones;
 
 namespace Comparison.Serving;
@@ -9,15 +10,19 @@ namespace Comparison.Serving;
 /// <param name="PerSecondAgo">When the newest of those seconds ended.</param>
 /// <param name="Vacancies">The start and end of each vacancy.</param>
 /// <param name="Led">The leaderships.</param>
+/// <param name="Coordinators">The coordinators, with Raft's terms.</param>
+/// <param name="Leases">The leaders' leases.</param>
 /// <param name="Votes">The votes from phones.</param>
 internal sealed record Timeline(
     IReadOnlyList<double> PerSecond,
     double PerSecondAgo,
     IReadOnlyList<IReadOnlyList<double>> Vacancies,
     IReadOnlyList<LeadershipSnapshot> Led,
+    IReadOnlyList<LeadershipSnapshot> Coordinators,
+    IReadOnlyList<LeaseSnapshot> Leases,
     IReadOnlyList<VoteSnapshot> Votes)
 {
-    public static Timeline Empty { get; } = new([], 0, [], [], []);
+    public static Timeline Empty { get; } = new([], 0, [], [], [], [], []);
 
     /// <param name="column">The cluster.</param>
     /// <param name="classroom">The class with its phones, or null.</param>
@@ -35,23 +40,33 @@ internal sealed record Timeline(
                     .Where(vacancy => vacancy.Began < end)
                     .Select(vacancy => (IReadOnlyList<double>)[Ago(vacancy.Began), Ago(vacancy.Until)]),
             ],
+            Shown(column.Ledger.Spans()),
+            Shown(column.Raft.Coordinators()),
             [
-                .. column.Ledger.Spans()
-                    .Where(span => span.Began < end && (span.Ended ?? end) > start)
-                    .Select(span => new LeadershipSnapshot(span.Instance.Member, span.Term, Ago(span.Began), Ago(span.Ended ?? end))),
+                .. column.Ledger.Leases()
+                    .Where(lease => lease.Began < end && lease.Ended > start)
+                    .Select(lease =>
+                        new LeaseSnapshot(Ago(lease.Began), Ago(lease.Renewed), (end - lease.Expires) / 1e9, Ago(lease.Ended))),
             ],
             [
                 .. (classroom?.Votes(column.Mode.Key) ?? [])
                     .Where(vote => vote.At > start && vote.At <= end)
-                    .Select(vote => new VoteSnapshot(Ago(vote.At), vote.Approves, open?.Contains(vote) == true, vote.ReactionSeconds)),
+                    .Select(vote =>
+                        new VoteSnapshot(Ago(vote.At), vote.Approves, vote.Waits, open?.Contains(vote) == true, vote.ReactionSeconds)),
             ]);
 
         double Ago(long at) => Math.Max(0, end - at) / 1e9;
+
+        LeadershipSnapshot[] Shown(IEnumerable<LeaderSpan> spans) =>
+        [
+            .. spans.Where(span => span.Began < end && (span.Ended ?? end) > start)
+                .Select(span => new LeadershipSnapshot(span.Instance.Member, span.Term, Ago(span.Began), Ago(span.Ended ?? end))),
+        ];
     }
 
     /// <summary>
-    /// Returns only what the members have reported since a surprise began. The throughput and the true start of the vacancy are omitted,
-    /// because a partitioned leader works until its lease expires and a frozen one does not.
+    /// Returns only what the members have reported since a surprise began. The throughput, the lease and the true start of the vacancy are
+    /// omitted, because they would reveal the fault: a partitioned leader works until its lease expires, and a frozen one does not.
     /// </summary>
     /// <param name="surprise">The surprise.</param>
     /// <param name="vacantSeconds">How long the members have been reporting a vacancy, or 0.</param>
@@ -68,6 +83,8 @@ internal sealed record Timeline(
         return this with
         {
             PerSecond = [],
+            Coordinators = [],
+            Leases = [],
             Vacancies = vacancies,
             Led = [.. Led.Where(span => span.From > began).Select(span => span.To > began ? span : span with { To = vacantSeconds })],
         };

@@ -16,7 +16,7 @@
     if (!text || element.closest('title, option') || !isShown(element)) continue;
     const range = document.createRange();
     range.selectNodeContents(node);
-    const half = .45 * parseFloat(getComputedStyle(element).fontSize);
+    const half = .45 * parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().d ?? 1);
     for (const { left, right, top, bottom } of range.getClientRects())
       lines.push({ node, element, text, left, right, top: (top + bottom) / 2 - half, bottom: (top + bottom) / 2 + half });
   }

@@ -31,6 +31,22 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     public (string Address, string Code) Phones =>
         (PhoneLine().Match(Output).Result("http://127.0.0.1:$1/"), PhoneLine().Match(Output).Groups[2].Value);
 
+    /// <summary>Returns the events in the log files of a cluster's members, each with the member that logged it.</summary>
+    public IEnumerable<(string Member, JsonNode Event)> ReadLogs(string mode)
+    {
+        var directory = Regex.Match(Output, $"Logs of the {mode} cluster: (.+)").Groups[1].Value.Trim();
+        foreach (var path in Directory.EnumerateFiles(directory, "*.clef"))
+        {
+            using var reader = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+            // The last line is empty, or is still being written.
+            foreach (var line in reader.ReadToEnd().Split('\n').SkipLast(1))
+            {
+                yield return (Path.GetFileName(path).Split('-')[0], JsonNode.Parse(line)!);
+            }
+        }
+    }
+
     /// <summary>Returns the snapshot that the page currently receives.</summary>
     public async Task<JsonNode> SnapshotAsync()
     {

@@ -1,4 +1,7 @@
+using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
+using Comparison.Faults;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -44,8 +47,7 @@ internal sealed class ComparisonView(WatchedPage view)
     /// </summary>
     public async Task RunAsync(string key, int? seconds = null)
     {
-        var button = Page.Locator($"#faults button[value={key}]");
-        await (await button.CountAsync() > 0 ? button.ClickAsync() : Page.Locator("#more").SelectOptionAsync(key));
+        await SelectAsync(key);
         if (seconds is not null)
         {
             await Page.Locator($"#seconds input[value='{seconds}'] + span").ClickAsync();
@@ -53,17 +55,53 @@ internal sealed class ComparisonView(WatchedPage view)
 
         await Automatic.Locator("input").FillAsync("3");
         await Approval.Locator("input").FillAsync("3");
+        await StartAsync();
+    }
 
+    /// <summary>Makes each fault last until the test ends it, however slow the machine is.</summary>
+    public Task HoldFaultsAsync() => Page.RouteAsync("**/faults/*", route => route.ContinueAsync(new RouteContinueOptions
+    {
+        PostData = Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":\d+", @"""seconds"":600")),
+    }));
+
+    public async Task SelectAsync(string key)
+    {
+        var fault = FaultCatalog.All.Append(Surprise.Info).Single(fault => fault.Key == key);
+        await (fault.Label is { } label
+            ? Page.Locator("#faults").GetByText(label).ClickAsync()
+            : Page.Locator("#more").SelectOptionAsync(key));
+        if (fault.Variant is { } variant)
+        {
+            await Page.Locator("#variants").GetByText(variant).ClickAsync();
+        }
+    }
+
+    /// <summary>Runs the selected experiment, and waits until the page shows that it runs.</summary>
+    public async Task StartAsync()
+    {
         // On a busy machine, a cluster can lose its leader just before the click, and the server then rejects the experiment.
         // The hint disappears after a while, and a disabled button causes none, so an open request also counts as a rejection.
-        var result = Automatic.Locator(".result:visible");
+        var result = Automatic.Locator(".result:visible, .countdown:visible");
         var rejected = Page.Locator("#hint", new() { HasText = "has no leader" }).Or(Page.Locator(".request .approve:enabled:visible"));
         do
         {
             await ApproveUntilAsync(Idle.Or(result).First);
-            await ClickIfPresentAsync(Page.Locator("main:has(.predict:not([hidden]))").Locator(Idle));
+            await ClickIfPresentAsync(Page.Locator("main:has(:is(.predict, .guesses):not([hidden]))").Locator(Idle));
         }
         while (await WhichAsync(result, rejected) != result);
+    }
+
+    /// <summary>Steps through the open replay from its start, and calls an action with the number of each step.</summary>
+    public async Task StepThroughAsync(Func<int, Task> inspect)
+    {
+        await Page.Locator("#phases button").First.ClickAsync();
+        var steps = await Page.Locator("#phases button").CountAsync();
+        for (var step = 1; step <= steps; step++)
+        {
+            Assert.Contains($"Step {step} of {steps}", await Page.Locator("#replay-about").TextContentAsync(), StringComparison.Ordinal);
+            await inspect(step);
+            await Page.Keyboard.PressAsync("ArrowRight");
+        }
     }
 
     /// <summary>Ends the fault early, unless it has already ended.</summary>

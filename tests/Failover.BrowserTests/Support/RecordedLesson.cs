@@ -45,6 +45,11 @@ internal static class RecordedLesson
             list[2]!["mode"] = "limits";
         }
 
+        if (copy["phones"]?["question"]?["guesses"] is { } guesses)
+        {
+            guesses["limits"] = guesses["approval"]!.DeepClone();
+        }
+
         copy["columns"]![2]!["title"] = "Automatic within limits";
         return copy;
     }
@@ -66,6 +71,7 @@ internal static class RecordedLesson
     private static RouteFulfillOptions Respond(string name) => name switch
     {
         "faults" => new() { Body = JsonSerializer.Serialize(FaultCatalog.All.Append(Surprise.Info), JsonSerializerOptions.Web) },
+        _ when name.StartsWith("questions/", StringComparison.Ordinal) => new() { Status = 204 },
         "phones.svg" => new() { ContentType = "image/svg+xml", Body = Comparison.Phones.QrCode.Draw(Address, "1234") },
         _ => new()
         {

@@ -59,7 +59,12 @@ public sealed class WatchedPage : IAsyncDisposable
     {
         if (Environment.GetEnvironmentVariable(ScreenshotsVariable) is { Length: > 0 } directory)
         {
-            await Page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(directory, $"{name}.png"), FullPage = fullPage });
+            await Page.ScreenshotAsync(new PageScreenshotOptions
+            {
+                Path = Path.Combine(directory, $"{name}.png"),
+                FullPage = fullPage,
+                Animations = ScreenshotAnimations.Disabled,
+            });
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Comparison.Experiments;
 using Comparison.Phones;
 using TaskDispatch.Records;
 
@@ -69,12 +70,27 @@ public sealed class ClassroomTests
         var (steady, doubtful) = (Join(), Join());
         Assert.True(Vote(steady, true));
         Assert.True(Vote(doubtful, true));
-        Assert.True(_classroom.TryVote(steady, Question with { Revision = 2 }, approves: true, BootClock.NowNanoseconds));
-        Assert.True(_classroom.TryVote(doubtful, Question with { Revision = 2 }, approves: false, BootClock.NowNanoseconds));
+        Assert.True(_classroom.TryVote(steady, Question with { Revision = 2 }, Choice.Approve, BootClock.NowNanoseconds));
+        Assert.True(_classroom.TryVote(doubtful, Question with { Revision = 2 }, Choice.Reject, BootClock.NowNanoseconds));
         Assert.Equal([false, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
 
-        Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, approves: true, BootClock.NowNanoseconds));
+        Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, Choice.Approve, BootClock.NowNanoseconds));
         Assert.Equal([false, true, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
+    }
+
+    [Fact]
+    public void Waiting_decides_nothing_and_can_be_changed()
+    {
+        var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
+        Assert.All(phones, phone => Assert.True(Vote(phone, Choice.Wait)));
+        Assert.Equal(new Tally(Approve: 0, Reject: 0, Wait: 3, Voters: 3), _classroom.Count(Question));
+        Assert.Null(_classroom.Count(Question).Decision);
+        Assert.Empty(_classroom.Reactions);
+
+        Assert.True(Vote(phones[0], true));
+        Assert.False(Vote(phones[0], Choice.Wait));
+        Assert.True(Vote(phones[1], true));
+        Assert.True(_classroom.Count(Question).Decision);
     }
 
     [Fact]
@@ -94,5 +110,7 @@ public sealed class ClassroomTests
 
     private string Join() => _classroom.Join(_classroom.Code, Here).Phone!;
 
-    private bool Vote(string phone, bool approves) => _classroom.TryVote(phone, Question, approves, BootClock.NowNanoseconds);
+    private bool Vote(string phone, bool approves) => Vote(phone, approves ? Choice.Approve : Choice.Reject);
+
+    private bool Vote(string phone, Choice choice) => _classroom.TryVote(phone, Question, choice, BootClock.NowNanoseconds);
 }

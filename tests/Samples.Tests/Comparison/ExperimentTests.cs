@@ -95,8 +95,71 @@ public sealed class ExperimentTests : IAsyncDisposable
 
         var snapshot = At(28);
         Assert.Equal("Freeze the leader", snapshot.Results[0].Title);
-        Assert.Equal(new Verdict(IsRight: false, "Wrong: it was alive"), snapshot.Results[0].Modes[1].Verdict);
+        Assert.Equal(new Verdict(IsRight: null, "Right if it is away for 30 s"), snapshot.Results[0].Modes[1].Verdict);
         Assert.DoesNotContain(snapshot.Columns, column => column.IsCovered);
+    }
+
+    [Theory]
+    [InlineData(true, 15, "Wrong: back within 30 s")]
+    [InlineData(true, 60, "Right: away for over 30 s")]
+    [InlineData(false, 15, "Right: back within 30 s")]
+    [InlineData(false, 60, "Wrong: away for over 30 s")]
+    public void A_surprise_is_scored_by_the_rule_for_false_promotions(bool promotes, double frozenFor, string verdict)
+    {
+        Begin(FaultKind.HangLeader, at: 10, isSurprise: true);
+        _approval.Ledger.Frozen(LifeOf("n1", 1), Time(10));
+        Lead(_approval, promotes ? "n2" : "n1", term: 2, at: promotes ? 14 : 10 + frozenFor);
+        _approval.Ledger.Add([Line(RecordKind.LeaderSeen, "n1", term: 2, at: 10 + frozenFor) with { Process = "n1-1-1", Leader = "n2" }]);
+
+        var figures = At(80).Results[0].Modes[1];
+
+        Assert.Equal(new Verdict(verdict.StartsWith("Right", StringComparison.Ordinal), verdict), figures.Verdict);
+        Assert.Equal(promotes && frozenFor <= 30 ? 1 : 0, figures.FalsePromotions);
+    }
+
+    [Fact]
+    public void A_fencing_experiment_without_a_late_write_is_marked()
+    {
+        Run(FaultKind.HangLeader, from: 10, until: 15);
+        _stage.Experiments.SetFence(isOn: false);
+        Run(FaultKind.HangLeader, from: 20, until: 25);
+        Assert.False(At(25.5).Results[1].LacksLateWrite);
+        _stage.Experiments.SetFence(isOn: true);
+        Run(FaultKind.HangLeader, from: 30, until: 35);
+        Run(FaultKind.HangLeader, from: 40, until: 45);
+        _automatic.TotalLateWrites = new LateWrites(Accepted: 0, Rejected: 1);
+
+        Assert.Equal([false, true, true, false], At(50).Results.Select(result => result.LacksLateWrite));
+    }
+
+    [Fact]
+    public void Predictions_can_be_changed_until_the_experiment_starts_and_are_scored_when_it_has_ended()
+    {
+        Assert.True(_stage.TryPredict("kill-leader", "one", "automatic", Guess.None));
+        Assert.True(_stage.TryPredict("kill-leader", "one", "automatic", Guess.UnderOneSecond));
+        Assert.True(_stage.TryPredict("kill-leader", "other", "automatic", Guess.OverFiveSeconds));
+        Assert.False(_stage.TryPredict("hang-leader", "one", "automatic", Guess.None));
+
+        _stage.Experiments.Begin(FaultCatalog.All[0], isSurprise: false, 12, new Dictionary<string, double>(), Time(10), _stage.Question);
+        Replace(_automatic, from: 10, until: 10.2);
+        Assert.Null(At(11).Results[0].Modes[0].Guesses);
+        _stage.Experiments.End(isEarly: false, Time(22));
+
+        Assert.Equal([new Guesses(Right: 1, All: 2), new Guesses(0, 0)], At(23).Results[0].Modes.Select(mode => mode.Guesses));
+    }
+
+    [Fact]
+    public void The_lease_counts_down_once_its_renewal_is_overdue_except_in_a_surprise()
+    {
+        _approval.Ledger.Add([Line(RecordKind.LeaseRenewed, "n1", term: 1, at: 10) with { EndNanoseconds = Time(13) }]);
+
+        Assert.Null(At(10.25).Columns[1].Countdown);
+        Assert.Equal(new Countdown("n1", Seconds: 1.5, Duration: 3), At(11.5).Columns[1].Countdown);
+        Assert.Null(At(13).Columns[1].Countdown);
+
+        Begin(FaultKind.HangLeader, at: 10, isSurprise: true);
+        Assert.Null(At(11.5).Columns[1].Countdown);
+        Assert.Empty(At(11.5).Columns[1].Experiment!.Leases);
     }
 
     [Fact]
@@ -146,17 +209,17 @@ public sealed class ExperimentTests : IAsyncDisposable
 
     private static ProcessInstance LifeOf(string member, long term) => new(member, (int)term);
 
-    private static void Lead(Column column, string member, long term, double at) => column.Ledger.Add(
-    [
-        new RecordLine
-        {
-            Kind = RecordKind.LeadershipBegan,
-            Member = member,
-            Process = $"{member}-1-{LifeOf(member, term).Id}",
-            Term = term,
-            AtNanoseconds = Time(at),
-        },
-    ]);
+    private static void Lead(Column column, string member, long term, double at) =>
+        column.Ledger.Add([Line(RecordKind.LeadershipBegan, member, term, at)]);
+
+    private static RecordLine Line(RecordKind kind, string member, long term, double at) => new()
+    {
+        Kind = kind,
+        Member = member,
+        Process = $"{member}-1-{LifeOf(member, term).Id}",
+        Term = term,
+        AtNanoseconds = Time(at),
+    };
 
     /// <summary>Ends the current leadership, and starts the next one on another member.</summary>
     private static void Replace(Column column, double from, double until)

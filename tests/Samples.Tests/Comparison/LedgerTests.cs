@@ -58,12 +58,39 @@ public sealed class LedgerTests
     public void A_planned_stop_is_not_a_false_promotion()
     {
         _ledger.Add([Began("n1", 1, 10)]);
-        _ledger.Terminated(One);
+        _ledger.PlanEnd(Second(19));
         _ledger.Add([Line(RecordKind.LeadershipEnded, "n1", 1, 20), Began("n2", 2, 20.125), Line(RecordKind.LeaderSeen, "n1", 2, 20.25) with { Leader = "n2" }]);
 
         var vacancy = Assert.Single(_ledger.Vacancies(0, Second(30)));
         Assert.Equal(0.125, vacancy.Seconds);
         Assert.False(vacancy.IsFalse(withinSeconds: 60));
+    }
+
+    [Fact]
+    public void A_later_planned_stop_does_not_erase_a_false_promotion()
+    {
+        _ledger.Add([Began("n1", 1, 10), Line(RecordKind.LeadershipEnded, "n1", 1, 20), Began("n2", 2, 22)]);
+        _ledger.Add([Line(RecordKind.LeaderSeen, "n1", 2, 25) with { Leader = "n2" }, Began("n1", 3, 40)]);
+
+        _ledger.PlanEnd(Second(50));
+        _ledger.Add([Line(RecordKind.LeadershipEnded, "n1", 3, 51), Began("n2", 4, 52)]);
+        _ledger.Add([Line(RecordKind.LeaderSeen, "n1", 4, 52.5) with { Leader = "n2" }]);
+
+        Assert.Equal([true, false, false], _ledger.Vacancies(0, Second(60)).Select(vacancy => vacancy.IsFalse(withinSeconds: 30)));
+    }
+
+    [Fact]
+    public void A_lease_runs_down_from_its_last_renewal_unless_its_process_exits()
+    {
+        _ledger.Add([Renewed("n1", 10), Renewed("n1", 10.25), Renewed("n1", 12), Renewed("n2", 20)]);
+        _ledger.Exited(new ProcessInstance("n2", 12), Second(21));
+
+        Assert.Equal(
+            [(10, 10.25, 12), (12, 12, 15), (20, 20, 21)],
+            _ledger.Leases().Select(lease => (lease.Began / 1e9, lease.Renewed / 1e9, lease.Ended / 1e9)));
+
+        static RecordLine Renewed(string member, double at) =>
+            Line(RecordKind.LeaseRenewed, member, 1, at) with { EndNanoseconds = Second(at + 3) };
     }
 
     [Fact]

@@ -28,7 +28,9 @@ public sealed partial class ReportTests
         // Automatic: 60 x 0.5 s + 120 x 2 s = 4.5 min, and 120 mistakes. Approval: 60 x 7.5 s + 120 x 5 s = 17.5 min. 13 min / 120 = 6.5 s.
         Assert.Equal(
             "With an operator reaction time of 7 s, approval pays off if a false promotion costs more than 6.5 s of lost service. " +
-            "Yearly downtime: 4.50 minutes with automatic, 17.5 with operator-approved; false promotions: 120 and 0.",
+            "Yearly downtime: 4.50 minutes with automatic, 17.5 with operator-approved, 25.5 with automatic after 15 s; " +
+            "false promotions: 120, 0 and 0. " +
+            "The simulated operator ignores the evidence and avoids a false promotion only by being late, which a delay does as well.",
             Report.Verdict());
         Assert.StartsWith("The loss is the time without a leader plus a cost for each false promotion, which replaces a leader that was alive and back within 30 s.", Report.WhatIsLost(), StringComparison.Ordinal);
     }

@@ -72,6 +72,14 @@ public sealed class YearlyProjectionTests
     }
 
     [Fact]
+    public void A_delay_does_what_an_equally_late_operator_does_without_paging_anyone()
+    {
+        var projection = new YearlyProjection([Crash, Freeze], Year with { DelaySeconds = 10 });
+
+        Assert.Equal(projection.Of("approval", 10) with { PagesAtNight = 0 }, projection.AfterDelay());
+    }
+
+    [Fact]
     public void The_crossovers_are_where_the_lines_meet()
     {
         var arithmetic = new YearlyProjection([Crash, Freeze], Year);

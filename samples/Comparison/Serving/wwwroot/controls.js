@@ -31,15 +31,17 @@ async function startOver() {
   if (!error) openView('experiment');
 }
 
+function buttonOf(text, key, title) {
+  const button = Object.assign(make('button', text), { type: 'button', value: key, title });
+  button.addEventListener('click', () => select(key));
+  return button;
+}
+
 export function loadControls() {
-  for (const { key, title, label, isInLesson } of faults) {
-    if (isInLesson) {
-      const button = Object.assign(make('button', label), { type: 'button', value: key, title });
-      button.addEventListener('click', () => select(key));
-      $('faults').append(button);
-    } else {
-      $('more').add(new Option(title, key));
-    }
+  for (const { key, title, label, variant, isInLesson } of faults) {
+    if (!isInLesson) $('more').add(new Option(title, key));
+    else if ($('faults').lastChild?.textContent !== label) $('faults').append(buttonOf(label, key, title));
+    if (variant) $('variants').append(buttonOf(variant, key, title));
   }
   $('more').addEventListener('change', () => {
     if ($('more').value) select($('more').value);
@@ -61,10 +63,12 @@ export function showControls({ playing, waitsFor, undecided, hasFence }, { fault
   if (hasFence === pendingFence) pendingFence = null;
   $('fence').checked = pendingFence ?? hasFence;
   $('fence').disabled = waitsFor !== null;
-  for (const button of $('faults').children) button.setAttribute('aria-current', button.value === fault.key);
+  for (const button of $('faults').children) button.setAttribute('aria-current', button.textContent === fault.label);
+  for (const button of $('variants').children) button.setAttribute('aria-current', button.value === fault.key);
   $('more').setAttribute('aria-current', !fault.isInLesson);
-  for (const control of [...$('faults').children, $('more'), $('over'), ...$('seconds').querySelectorAll('input')]) control.disabled = isLocked;
-  $('seconds').classList.toggle('unused', !fault.hasChoice);
+  for (const control of [...$('faults').children, ...$('variants').children, $('more'), $('over'), ...$('seconds').querySelectorAll('input')]) control.disabled = isLocked;
+  $('seconds').hidden = !fault.hasChoice;
+  $('variants').hidden = !fault.variant;
 
   // A cluster without a leader cannot lose one, but it can still be restarted.
   $('run').disabled = !isPlaying && (isLocked || (undecided !== null && fault.key !== 'restart-all'));

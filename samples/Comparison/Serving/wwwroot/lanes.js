@@ -1,7 +1,7 @@
 // One lane per cluster: its state, its plot, and the prediction or result of the current experiment.
-import { draw, drawAxis, scaleOf } from './plot.js';
+import { draw, drawAxis, element, scaleOf } from './plot.js';
 import { figureOf, notesOf } from './results.js';
-import { $, make, replace, say, seconds } from './words.js';
+import { $, guessNames, make, replace, say, seconds } from './words.js';
 
 const LIVE_SECONDS = 30, HISTORY_SECONDS = 90;
 const lanes = new Map();
@@ -40,9 +40,29 @@ function showState(lane, { leader, term, isCovered, members }) {
     : make('span', coordinates ? `${name} coordinator` : name, leads ? 'leads' : '')));
 }
 
-function showResult(lane, column, result) {
-  lane.querySelector('.predict').hidden = !!result;
-  lane.querySelector('.result').hidden = !result;
+/** Shows how many phones have made each prediction. */
+function guessesOf(counts) {
+  const most = Math.max(...counts);
+  return [make('p', 'Predicted time without a leader'), ...counts.flatMap((count, index) => {
+    const bar = element('svg', { 'aria-hidden': 'true' });
+    bar.append(element('rect', { width: `${100 * count / most}%`, height: '100%', rx: 3 }));
+    return [make('span', guessNames[index]), bar, make('b', count)];
+  })];
+}
+
+function showCountdown(part, { member, seconds: left, duration }) {
+  say(part.querySelector('.figure'), `${left.toFixed(1)} s`);
+  say(part.querySelector('.caption'), `left on ${member}’s\u00a0lease`);
+  Object.assign(part.querySelector('progress'), { max: duration, value: left });
+}
+
+/** Shows one of four things: the teacher's prediction, those of the phones, the expiring lease, or the result. */
+function showResult(lane, column, { fault, result }, question) {
+  const counts = question?.key === fault.key ? question.guesses[column.mode] : undefined;
+  const shown = result ? column.countdown ? 'countdown' : 'result' : counts?.some(Boolean) ? 'guesses' : 'predict';
+  for (const part of lane.querySelector('.outcome').children) part.hidden = part.className !== shown;
+  if (shown === 'guesses') replace(lane.querySelector('.guesses'), guessesOf(counts));
+  if (shown === 'countdown') showCountdown(lane.querySelector('.countdown'), column.countdown);
   const figures = result?.modes.find(({ mode }) => mode === column.mode);
   if (!figures) return;
   const isWaiting = result.isSecret && column.vacantSeconds > 0;
@@ -59,16 +79,17 @@ function axisOf({ window, faults }, result) {
   return { from, to: 0, end: 0, faults: faults.map(([began, ended]) => [-began, -ended]), isLive: true };
 }
 
-export function showLanes(snapshot, { result }) {
+export function showLanes(snapshot, focus) {
+  const { fault, result } = focus;
   for (const column of snapshot.columns) {
     showState(laneOf(column), column);
-    showResult(laneOf(column), column, result);
+    showResult(laneOf(column), column, focus, snapshot.phones?.question);
   }
 
   // The plots are drawn last, because their size depends on the text around them.
   const axis = axisOf(snapshot, result);
   const timelines = snapshot.columns.map(column => axis.isLive ? column : column.experiment);
   const max = scaleOf(timelines, axis);
-  snapshot.columns.forEach((column, index) => draw(laneOf(column).querySelector('.plot'), timelines[index], axis, max));
+  snapshot.columns.forEach((column, index) => draw(laneOf(column).querySelector('.plot'), timelines[index], axis, max, fault.isAboutRaft));
   drawAxis($('axis'), axis);
 }

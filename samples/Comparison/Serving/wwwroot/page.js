@@ -2,6 +2,7 @@
 import { loadControls, showControls } from './controls.js';
 import { showLanes } from './lanes.js';
 import { faults, focusOf, showLesson } from './lesson.js';
+import { offerReplay } from './replay.js';
 import { showRequest } from './request.js';
 import { showResults } from './results.js';
 import { showSeat } from './seat.js';
@@ -68,6 +69,7 @@ function render() {
   if (snapshot.phones) showPhones(snapshot.phones);
   showState(isSecret);
   showLesson(snapshot, focus);
+  offerReplay(snapshot, focus);
   showControls(snapshot, focus);
   showResults(snapshot);
   showLog(snapshot, isSecret);

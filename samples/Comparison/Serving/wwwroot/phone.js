@@ -1,5 +1,6 @@
 // A phone shows the open promotion requests, and lets its owner vote on them.
 import { evidenceOf, questionOf, summaryOf } from './evidence.js';
+import { showPrediction } from './predict.js';
 import { $, count, describeTally, group, make, post, replace, say, seconds } from './words.js';
 
 const KEY = 'phone';
@@ -20,10 +21,10 @@ function create({ mode, title }, phone) {
   const section = $('question').content.firstElementChild.cloneNode(true);
   const question = { section, request: null };
   section.querySelector('.asks').textContent = title;
-  for (const verb of ['approve', 'reject'])
+  for (const verb of ['approve', 'wait', 'reject'])
     section.querySelector(`.${verb}`).addEventListener('click', async () => {
       const { number, revision } = question.request;
-      const { status, error } = await post('vote', { phone, mode, request: number, revision, approves: verb === 'approve' });
+      const { status, error } = await post('vote', { phone, mode, request: number, revision, approves: verb === 'approve', waits: verb === 'wait' });
       if (status === 409) say($('state'), 'Your vote was too late: the request was decided, or its evidence changed.');
       else if (status === 0) say($('state'), error);
     });
@@ -32,11 +33,11 @@ function create({ mode, title }, phone) {
   return question;
 }
 
-const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : 'reject'} after ${seconds(vote.reactionSeconds)}.` : 'You did not vote.';
+const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : vote.waits ? 'wait' : 'reject'} after ${seconds(vote.reactionSeconds)}.` : 'You did not vote.';
 
 /** Describes the outcome of the last request. */
 function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, isFalse, own } }) {
-  const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'} after ${seconds(afterSeconds)}`;
+  const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'} after ${seconds(afterSeconds).replace(' ', '\u00a0')}`;
   return group('article', '',
     make('p', title, 'asks'),
     make('h2', what),
@@ -44,10 +45,11 @@ function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, i
     make('p', describeVote(own)));
 }
 
-function show({ columns, present, isSecret }, phone) {
+function show({ columns, present, isSecret, prediction }, phone) {
   const isAsked = columns.some(column => column.request);
-  replace($('outcomes'), isAsked ? [] : columns.filter(column => column.last).map(outcomeOf));
-  say($('state'), isAsked ? '' : `No request is open. Watch the projector. ${count(present, 'phone')} connected.`);
+  showPrediction(isAsked ? null : prediction, phone);
+  replace($('outcomes'), isAsked || prediction?.isOpen ? [] : columns.filter(column => column.last).map(outcomeOf));
+  say($('state'), isAsked ? '' : `${prediction?.isOpen ? '' : 'No request is open. Watch the projector. '}${count(present, 'phone')} connected.`);
   for (const column of columns) {
     const question = questions.get(column.mode) ?? create(column, phone);
     const { request, own, tally } = column;
@@ -58,8 +60,9 @@ function show({ columns, present, isSecret }, phone) {
     say(find('h2'), questionOf(request));
     say(find('.verdict'), summaryOf(request, isSecret));
     replace(find('.evidence'), evidenceOf(request, isSecret));
-    find('.buttons').hidden = !!own || !request.candidate;
-    say(find('.own'), own ? describeVote(own) : '');
+    find('.buttons').hidden = (!!own && !own.waits) || !request.candidate;
+    find('.wait').setAttribute('aria-pressed', !!own?.waits);
+    say(find('.own'), own?.waits ? 'You are waiting for the leader to return. You can still approve or reject.' : own ? describeVote(own) : '');
     say(find('.votes'), own ? describeTally(tally) : '');
     find('.votes').classList.toggle('tie', tally.isTie);
   }
@@ -80,6 +83,7 @@ function listen(phone) {
     questions.clear();
     $('questions').replaceChildren();
     replace($('outcomes'), []);
+    showPrediction(null);
     $('join').hidden = false;
     say($('state'), 'Join again with the code on the projector.');
   };

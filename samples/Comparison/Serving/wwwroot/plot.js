@@ -6,7 +6,7 @@ const MIN_RATE = 30, MAX_RATE = 60;
 const MARGIN_EM = 4.8;
 const ruler = document.createElement('canvas').getContext('2d');
 
-function element(name, attributes, text) {
+export function element(name, attributes, text) {
   const made = document.createElementNS(SVG, name);
   for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, typeof value === 'number' ? value.toFixed(1) : value);
   if (text !== undefined) made.textContent = text;
@@ -49,11 +49,33 @@ function segment({ em }, left, right, height, [style, textStyle], labels) {
   return label ? [bar, element('text', { class: textStyle, x: left + padding, y: height / 2 }, label)] : [bar];
 }
 
-export function draw(svg, timeline, axis, max) {
+/** Draws the time that is left on the leader's lease. It is full while renewals arrive, and runs down when they stop. */
+function leaseRow(leases, xAgo, top, height) {
+  return leases.map(({ from, renewed, expires, to }) => {
+    const bottom = top + height, yAt = ago => ago >= renewed ? top : top + height * (renewed - ago) / (renewed - expires);
+    const points = [[from, bottom], [from, top], [Math.max(renewed, to), top], [to, yAt(to)], [to, bottom]];
+    return element('polygon', { class: 'lease', points: points.map(([ago, y]) => `${xAgo(ago).toFixed(1)},${y.toFixed(1)}`).join(' ') });
+  });
+}
+
+/** Draws the coordinators, and the elections between them. */
+function raftRow(frame, coordinators, xAgo, top, height) {
+  const row = element('g', { transform: `translate(0 ${top.toFixed(1)})` });
+  coordinators.forEach(({ member, term, from, to }, index) => {
+    const next = coordinators[index + 1]?.from ?? 0;
+    row.append(...segment(frame, xAgo(from), xAgo(to), height, ['coordinates', 'who'],
+      [`${member} coordinates, Raft term ${term}`, `${member}, Raft term ${term}`, member]));
+    if (to > next) row.append(...segment(frame, xAgo(to), xAgo(next), height, ['electing', 'length'], [`No coordinator for ${seconds(to - next)}`]));
+  });
+  return [row];
+}
+
+export function draw(svg, timeline, axis, max, showsRaft) {
   const frame = frameOf(svg, axis);
   if (!frame) return;
   const { width, height, em, left, x } = frame;
-  const bar = Math.min(2 * em, Math.max(1.5 * em, height / 4)), top = bar + .35 * em, bottom = Math.max(top, height - 2);
+  const bar = Math.min(2 * em, Math.max(1.4 * em, height / 4.4)), gap = .25 * em, row = showsRaft ? bar : .7 * bar;
+  const top = bar + row + 2 * gap, bottom = Math.max(top, height - 2);
   const y = rate => bottom - (bottom - top) * Math.min(rate, max) / max;
   const xAgo = ago => x(axis.end - ago), isShown = ago => axis.end - ago > axis.from;
   const id = `hatch-${svg.dataset.mode}`;
@@ -61,6 +83,10 @@ export function draw(svg, timeline, axis, max) {
     hatch(id, em * .6),
     element('text', { class: 'label', x: 0, y: bar / 2 }, 'Leader'),
     element('line', { class: 'grid', x1: left, x2: width, y1: bottom, y2: bottom }),
+    element('text', { class: showsRaft ? 'label raft' : 'label', x: 0, y: bar + gap + row / 2 }, showsRaft ? 'Raft' : 'Lease'),
+    ...showsRaft
+      ? raftRow(frame, timeline.coordinators, xAgo, bar + gap, row)
+      : leaseRow(timeline.leases.filter(lease => isShown(lease.to)), xAgo, bar + gap, row),
   ];
 
   for (const { member, term, from, to } of timeline.led.filter(span => isShown(span.to)))
@@ -79,11 +105,11 @@ export function draw(svg, timeline, axis, max) {
     drawn.push(
       element('polygon', { class: 'area', points: `${x(rates[0][0])},${bottom} ${points} ${x(rates.at(-1)[0])},${bottom}` }),
       element('polyline', { class: 'line', points }),
-      element('text', { class: 'label', x: 0, y: bottom - 1.85 * em }, 'Tasks/s'),
-      element('text', { x: 0, y: bottom - .6 * em }, `0–${max}`));
+      element('text', { class: 'label', x: 0, y: Math.max(top + .6 * em, bottom - 1.85 * em) }, 'Tasks/s'));
+    if (bottom - top > 2.35 * em) drawn.push(element('text', { x: 0, y: bottom - .6 * em }, `0–${max}`));
   }
-  for (const { ago, approves } of timeline.votes.filter(vote => isShown(vote.ago)))
-    drawn.push(element('circle', { class: `vote ${approves ? 'approves' : 'rejects'}`, cx: xAgo(ago), cy: bottom - .5 * em, r: .4 * em }));
+  for (const { ago, approves, waits } of timeline.votes.filter(vote => isShown(vote.ago)))
+    drawn.push(element('circle', { class: `vote ${approves ? 'approves' : waits ? 'waits' : 'rejects'}`, cx: xAgo(ago), cy: bottom - .5 * em, r: .4 * em }));
   replace(svg, drawn);
 }
 

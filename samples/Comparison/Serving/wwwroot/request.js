@@ -10,7 +10,7 @@ let inspected = null;
 
 function votesOf({ tally, votes }) {
   if (!tally?.voters) return '';
-  const times = votes.filter(vote => vote.isOpen).map(vote => vote.reactionSeconds).sort((one, other) => one - other);
+  const times = votes.filter(vote => vote.isOpen && !vote.waits).map(vote => vote.reactionSeconds).sort((one, other) => one - other);
   const median = times.length && !tally.isTie ? ` Median ${seconds(times[Math.floor((times.length - 1) / 2)])}.` : '';
   return `Phones: ${describeTally(tally)}${median}`;
 }

@@ -9,15 +9,15 @@ let skipped = 0;
 export const titleOf = ({ title, seconds, isSurprise, isSecret }) =>
   `${isSurprise && !isSecret ? 'Surprise: ' : ''}${title}${seconds ? `, ${seconds}\u00a0s` : ''}`;
 
-export const badgesOf = ({ hasFence, isDisturbed }) =>
-  [!hasFence && make('span', 'No fence', 'badge'), isDisturbed && make('span', 'Disturbed', 'badge')].filter(Boolean);
+export const badgesOf = ({ hasFence, lacksLateWrite, isDisturbed }) =>
+  [!hasFence && 'No fence', lacksLateWrite && 'No late write', isDisturbed && 'Disturbed'].filter(Boolean).map(text => make('span', text, 'badge'));
 
 export const figureOf = ({ withoutLeaderSeconds, isDisturbed }, { isSecret }) => isSecret
   ? make('p', '?', 'figure unknown')
   : make('p', seconds(withoutLeaderSeconds), isDisturbed ? 'figure disturbed' : 'figure');
 
 function verdictOf({ verdict, falsePromotions }) {
-  if (verdict) return make('p', verdict.text, `verdict ${verdict.isRight ? 'good' : 'bad'}`);
+  if (verdict) return make('p', verdict.text, verdict.isRight === null ? 'verdict' : `verdict ${verdict.isRight ? 'good' : 'bad'}`);
   return falsePromotions > 0 && make('p', falsePromotions > 1 ? `${falsePromotions} false promotions` : 'False promotion', 'verdict bad');
 }
 
@@ -32,7 +32,7 @@ export const notesOf = figures => group('div', 'notes',
   verdictOf(figures),
   lateWritesOf(figures.lateWrites),
   group('p', '',
-    figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
+    figures.guesses?.all > 0 ? make('span', `${figures.guesses.right} of ${figures.guesses.all} predicted it`) : figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
     figures.waited !== null && Object.assign(make('span', `${count(figures.waited, 'task')} delayed`), { title: 'By more than 1 s' })));
 
 function rowOf(result, columns) {

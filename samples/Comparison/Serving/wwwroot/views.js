@@ -9,7 +9,7 @@ export const currentView = () => document.body.dataset.view;
 export function openView(view) {
   document.body.dataset.view = view;
   for (const part of document.querySelectorAll('[data-views]')) part.hidden = !part.dataset.views.split(' ').includes(view);
-  for (const tab of $('tabs').children) tab.setAttribute('aria-current', tab.dataset.view === (view === 'evidence' ? 'experiment' : view));
+  for (const tab of $('tabs').children) tab.setAttribute('aria-current', tab.dataset.view === (['evidence', 'replay'].includes(view) ? 'experiment' : view));
 }
 
 /** Shows the outcome of an action in the footer for a while. */

@@ -7,10 +7,14 @@ export const seconds = value => value === 0 ? '0 s' : `${value < .095 ? Math.max
 
 export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
+/** The predictions that a phone can make of the time without a leader, in the order of the server's Guess. */
+export const guessNames = ['0 s', 'Under 1 s', '1 to 5 s', 'Over 5 s'];
+
 /** Describes the votes on a request, and what is still needed for a decision. */
-export function describeTally({ approve, reject, voters, needed, isTie }) {
+export function describeTally({ approve, reject, wait, voters, needed, isTie }) {
   return isTie ? `The vote is tied, ${approve} to ${reject}. The teacher decides.`
-    : `${approve} approve, ${reject} reject; ${needed} of ${voters} needed.`;
+    : wait >= needed ? `The class waits, ${wait} of ${voters}.`
+    : `${approve} approve, ${reject} reject${wait ? `, ${wait} wait` : ''}; ${needed} of ${voters} needed.`;
 }
 
 /** Creates an element. The text is never parsed as markup. */

@@ -1,0 +1,7 @@
+namespace Comparison.Replaying;
+
+/// <summary>A Raft election, step by step.</summary>
+/// <param name="Winner">The new coordinator.</param>
+/// <param name="RaftTerm">Its Raft term.</param>
+/// <param name="Frames">The steps, from before the failure to the first heartbeat.</param>
+internal sealed record Replay(string Winner, long RaftTerm, IReadOnlyList<ReplayFrame> Frames);

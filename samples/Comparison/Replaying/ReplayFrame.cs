@@ -1,0 +1,45 @@
+namespace Comparison.Replaying;
+
+/// <summary>One step of a replay, with the state of the cluster after it.</summary>
+/// <param name="Phase">The name of the step in the progress bar.</param>
+/// <param name="Title">What happened.</param>
+/// <param name="Text">The explanation, for a viewer who does not know Raft.</param>
+internal sealed record ReplayFrame(string Phase, string Title, string Text)
+{
+    /// <summary>The real time since the failure, or null before it.</summary>
+    public double? Milliseconds { get; init; }
+
+    /// <summary>The number of the campaign, counted over all members, or 0 before the first.</summary>
+    public int Round { get; init; }
+
+    /// <summary>The member that acts in this step.</summary>
+    public string? Actor { get; init; }
+
+    public IReadOnlyList<Node> Nodes { get; init; } = [];
+
+    public IReadOnlyList<Message> Messages { get; init; } = [];
+
+    /// <summary>The votes of the latest round, or null before the first.</summary>
+    public Count? Votes { get; init; }
+
+    /// <summary>The application's leader, or null.</summary>
+    public string? Leader { get; init; }
+
+    /// <summary>The application's term, which is unrelated to Raft's.</summary>
+    public long Term { get; init; }
+
+    /// <summary>A member.</summary>
+    /// <param name="Name">Its name.</param>
+    /// <param name="Role"><c>follower</c>, <c>candidate</c> or <c>coordinator</c>.</param>
+    /// <param name="RaftTerm">The latest Raft term that it knows.</param>
+    /// <param name="Fault">The fault that is applied to it, or null.</param>
+    /// <param name="Note">Its latest action, such as its vote.</param>
+    internal sealed record Node(string Name, string Role, long RaftTerm, string? Fault = null, string Note = "");
+
+    /// <summary>An arrow. Its kind is <c>heartbeat</c>, <c>request</c>, <c>yes</c> or <c>no</c>.</summary>
+    internal sealed record Message(string From, string To, string Kind, string Label);
+
+    /// <summary>The members that have granted and denied a candidate's request so far.</summary>
+    internal sealed record Count(
+        string Candidate, bool IsPreVote, long Needed, IReadOnlyList<string> Granted, IReadOnlyList<string> Denied);
+}

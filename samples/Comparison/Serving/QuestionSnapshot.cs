@@ -1,0 +1,14 @@
+using Comparison.Experiments;
+
+namespace Comparison.Serving;
+
+/// <summary>The phones' predictions so far, as the page shows them.</summary>
+/// <param name="Key">The fault's key.</param>
+/// <param name="Guesses">For each mode key, the number of phones that chose each <see cref="Guess"/>.</param>
+internal sealed record QuestionSnapshot(string Key, IReadOnlyDictionary<string, int[]> Guesses)
+{
+    public static QuestionSnapshot Of(Question question, IEnumerable<string> modes) => new(
+        question.Fault.Key,
+        modes.ToDictionary(
+            mode => mode, mode => Array.ConvertAll(Enum.GetValues<Guess>(), guess => question.For(mode).Count(own => own == guess))));
+}
