@@ -89,6 +89,30 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertNoFault();
     }
 
+    [Fact]
+    public async Task Behind_a_proxy_the_links_to_other_members_omit_its_path()
+    {
+        await using var view = await chromium.OpenAsync();
+        var member = _cluster.Address("n1");
+        var proxy = $"https://{new Uri(member).Authority}/ops";
+        var isDown = false;
+        await view.Page.RouteAsync($"{proxy}/**", async route =>
+        {
+            // An intercepted response cannot be streamed, so the page polls.
+            var path = route.Request.Url[proxy.Length..];
+            await (isDown || path.Contains("/events", StringComparison.Ordinal)
+                ? route.AbortAsync()
+                : route.FulfillAsync(new() { Response = await route.FetchAsync(new() { Url = member + path }) }));
+        });
+        await view.Page.RunAndWaitForResponseAsync(() => view.GoAsync(proxy), "**/openapi.json");
+
+        isDown = true;
+
+        await Expect(view.Role(AriaRole.Link, "Go to n2"))
+            .ToHaveAttributeAsync("href", new Regex($"^{Regex.Escape(_cluster.Address("n2"))}/failover/#"));
+        view.AssertNoFault();
+    }
+
     [MoreFact]
     public async Task The_page_switches_to_another_member_when_its_member_hangs()
     {

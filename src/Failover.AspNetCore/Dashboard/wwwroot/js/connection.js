@@ -2,7 +2,7 @@
 
 import { h, bdi, update } from './dom.js';
 import { isDialogOpen } from './dialog.js';
-import { isDirect, otherPages } from './move.js';
+import { findOwnPath, isDirect, otherPages } from './move.js';
 import { sentence } from './words.js';
 
 // After the first failure.
@@ -40,6 +40,7 @@ export class Connection {
   /** What it answered. */
   status(status) {
     this.#status = status;
+    findOwnPath(status);
     this.#show();
   }
 

@@ -1,7 +1,21 @@
 // The way to another member's page. A page may talk to its own member only (content security policy, and no CORS), so when that one dies
 // the page does not reach for the others: it goes there, and takes along what it was showing.
 
+import { read } from './api.js';
+
 const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'];
+
+let ownPath = location.pathname;
+let pathLookup = null;
+
+/** A proxy may have changed the page's path. The OpenAPI document has the member's own, and must be read while the member responds. */
+export function findOwnPath(status) {
+  if (pathLookup === null && !isDirect(status)) {
+    pathLookup = read('openapi.json').then(
+      api => { ownPath = Object.keys(api.paths).find(path => path.endsWith('/status')).slice(0, -'status'.length); },
+      () => { pathLookup = null; });
+  }
+}
 
 /** The other members' pages, those first that probably answer: with a session, the coordinator before the others. */
 export function otherPages(status, view) {
@@ -33,7 +47,7 @@ function baseOf(address) {
 /** The page's path below its member's address: the same at the others. */
 function pathBelow(base) {
   const start = base ? base.pathname.replace(/\/$/, '') : '';
-  return location.pathname.startsWith(`${start}/`) ? location.pathname.slice(start.length) : location.pathname;
+  return ownPath.startsWith(`${start}/`) ? ownPath.slice(start.length) : ownPath;
 }
 
 function pageOf(base, below, view, from) {
