@@ -16,7 +16,13 @@ public sealed class RunChaosTests : IAsyncDisposable
 {
     private static readonly string[] Two = ["alpha", "bravo"];
 
-    private readonly RunCluster _cluster = new();
+    private readonly RunCluster _cluster;
+
+    public RunChaosTests()
+    {
+        Requires.Linux("flock and timeout");
+        _cluster = new();
+    }
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 

@@ -53,10 +53,9 @@ internal sealed class RunCluster : IAsyncDisposable
     private readonly string[] _program;
     private Task _voter = Task.CompletedTask;
 
-    /// <param name="program">A program that records its work as the script does, or null for the script.</param>
+    /// <param name="program">A program that records its work as the script does, or null for the script, which needs Linux.</param>
     public RunCluster(string[]? program = null)
     {
-        Assert.SkipUnless(program is not null || OperatingSystem.IsLinux(), "The test program needs flock and timeout.");
         _program = program ?? ["sh", "work.sh"];
         File.WriteAllText(_folder.PathOf("work.sh"), Script);
         Proxy = new PartitionProxy(_port.Number);
