@@ -43,10 +43,18 @@ internal sealed class WaitCommand : CliCommand
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
         var started = call.Clock.GetTimestamp();
+        var hasReportedMissing = false;
         while (true)
         {
             var isLast = call.Clock.GetElapsedTime(started) >= call.Timeout;
-            var election = await FindAsync(call, isLast, cancellationToken);
+            var (election, missing) = await FindAsync(call, isLast, cancellationToken);
+            if (missing is not null && !hasReportedMissing)
+            {
+                // The name may also be misspelled, so show the suggestions now.
+                call.Printer.Note($"Waiting for election {call.Get(_election)} to be created. {string.Join(' ', missing.Next)}");
+                hasReportedMissing = true;
+            }
+
             if (election is not null && IsMet(call, election) && await IsConnectedAsync(call, cancellationToken))
             {
                 Print(call, election);
@@ -69,28 +77,17 @@ internal sealed class WaitCommand : CliCommand
         }
     }
 
-    /// <summary>Returns the election, or null while a starting cluster is unreachable or has no elections.</summary>
-    private async Task<ElectionStatus?> FindAsync(Call call, bool isLast, CancellationToken cancellationToken)
+    /// <summary>Returns the election, or why it is missing while the cluster starts or its candidates have not registered yet.</summary>
+    private async Task<(ElectionStatus? Election, CliException? Missing)> FindAsync(
+        Call call, bool isLast, CancellationToken cancellationToken)
     {
         try
         {
-            return await KnownNames.FindElectionAsync(call, call.Get(_election), cancellationToken);
+            return (await KnownNames.FindElectionAsync(call, call.Get(_election), cancellationToken), null);
         }
-        catch (CliException error) when (!isLast && error.ExitCode == ExitCode.Unreachable)
+        catch (CliException error) when (!isLast && (error.ExitCode == ExitCode.Unreachable || error.Outcome == OperatorOutcome.NotFound))
         {
-            return null;
-        }
-        catch (CliException error) when (!isLast && error.Outcome == OperatorOutcome.NotFound)
-        {
-            // The election may have been created since the lookup.
-            var elections = (await call.GetStatusAsync(cancellationToken)).Elections;
-            if (elections.Count > 0
-                && !elections.Any(election => string.Equals(election.Name, call.Get(_election), StringComparison.OrdinalIgnoreCase)))
-            {
-                throw;
-            }
-
-            return null;
+            return (null, error.Outcome == OperatorOutcome.NotFound ? error : null);
         }
     }
 

@@ -77,6 +77,31 @@ public sealed class MonitoringTests
         Assert.Equal(3, await tool.RunAsync("wait", "dispatcher", "--timeout", "1s"));
     }
 
+    [Fact]
+    public async Task Waits_for_an_election_that_is_registered_later_than_others()
+    {
+        var cluster = new FakeCluster { Election = FakeCluster.Led("n1", 5) with { Name = "reports" } };
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Once("GET elections/dispatcher", Reply.Problem(404, OperatorOutcome.NotFound, "there is no such election"));
+        member.Once("GET elections/dispatcher", Reply.Json(FakeCluster.Led("n2", 1), FailoverJson.Default.ElectionStatus));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("wait", "dispatcher"));
+
+        Assert.Contains("Waiting for election dispatcher to be created.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_election_that_is_never_created_is_reported_as_unknown_after_the_timeout()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(1, await tool.RunAsync("wait", "dispatchr", "--timeout", "1s"));
+
+        Assert.Contains("dispatcher", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("--for request")]
     [InlineData("--member n3")]
