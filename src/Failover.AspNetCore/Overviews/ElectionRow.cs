@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using System.ComponentModel;
+using Failover.Shared;
 
 namespace Failover.AspNetCore.Overviews;
 
@@ -47,7 +48,7 @@ internal sealed record ElectionRow
         Condition = ConditionOf(election, isOutage),
         Term = election.Term,
         Leader = election.Leader?.Member,
-        Since = election.Since,
+        Since = VacancyTime.Since(election),
         Cause = election.Cause,
         WhyVacant = election.WhyVacant,
         NextStep = election.NextStep,

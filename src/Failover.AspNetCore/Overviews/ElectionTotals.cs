@@ -1,3 +1,5 @@
+using Failover.Shared;
+
 namespace Failover.AspNetCore.Overviews;
 
 /// <summary>Counts elections by their condition. Each partition counts as an election.</summary>
@@ -11,13 +13,13 @@ internal sealed record ElectionTotals(int Elections, int Led, int Requests, int 
 {
     public static ElectionTotals Of(IReadOnlyList<ElectionStatus> elections, bool isOutage)
     {
-        var longest = elections.Where(election => election.Leader is null).MinBy(election => election.Since);
+        var longest = elections.Where(election => election.Leader is null).MinBy(VacancyTime.Since);
         return new ElectionTotals(
             elections.Count,
             isOutage ? 0 : elections.Count(election => election.Leader is not null),
             isOutage ? 0 : elections.Count(election => election.Request is not null),
             elections.Count(election => election.Pause is not null),
             longest?.Name,
-            longest?.Since);
+            longest is null ? null : VacancyTime.Since(longest));
     }
 }

@@ -28,11 +28,14 @@ internal static class Words
         ? "-"
         : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
 
-    /// <summary>
-    /// Formats the gap before a term. The log has no duration for a handover, because release and promotion are one entry.
-    /// </summary>
-    public static string VacantBefore(TermRecord term) =>
-        term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-" : Milliseconds(term.VacantMs);
+    /// <summary>Formats the time without a leader before a term. In a handover, release and promotion are one entry.</summary>
+    public static string VacantBefore(TermRecord term) => term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-"
+        : VacancyTime.TotalMs(term.Cause, term.VacantMs, term.DetectionMs) is { } total ? Milliseconds(total)
+        : "unknown";
+
+    /// <summary>Formats how long a vacant election has had no leader.</summary>
+    public static string VacantFor(ElectionStatus election, TimeProvider clock) =>
+        VacancyTime.Describe(election, clock.GetUtcNow() - election.Since, Coarse);
 
     /// <summary>Converts an enum name to words: <c>CrashConfirmed</c> becomes "crash confirmed".</summary>
     public static string Of<T>(T value)

@@ -101,9 +101,10 @@ internal static class AuditView
             parts.Add($"request {Words.Number(record.Request)}, revision {Words.Number(record.Revision)}");
         }
 
-        if (record.VacantMs is { } vacant)
+        // A record does not include the time to detect a failure.
+        if (record.VacantMs is { } vacant and > 0)
         {
-            parts.Add($"vacant for {Words.Milliseconds(vacant)}");
+            parts.Add($"vacant for {Words.Milliseconds(vacant)}{(VacancyTime.IsDetected(record.Cause) ? " after detection" : "")}");
         }
 
         return string.Join("; ", parts);

@@ -62,7 +62,7 @@ internal static class ElectionGrid
         Piece.Strong(election.Name),
         isOutage ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
         Words.Number(election.Term),
-        Words.Ago(election.Since, clock),
+        Words.Ago(VacancyTime.Since(election), clock),
         election.Policy.Name,
         ElectionView.Note(election),
     ];
@@ -79,7 +79,7 @@ internal static class ElectionGrid
                 ? new Piece($"{Words.Number(set.Led)} of {Words.Number(set.Count)} led", set.Led == set.Count ? Tone.Good : Tone.Bad)
                 : Piece.Warning("unknown"),
             "-",
-            Words.Ago(partitions.Max(partition => partition.Since), clock),
+            Words.Ago(partitions.Max(VacancyTime.Since), clock),
             partitions.DistinctBy(partition => partition.Policy.Name).Count() == 1 ? partitions[0].Policy.Name : "mixed",
             string.Join("; ", CountStates(partitions).Concat(isKnown && set.Led > 0 ? [leaders] : [])),
         ];

@@ -39,7 +39,7 @@ internal static class ElectionView
             Piece.Strong(election.Name),
             ": ",
             Headline(election),
-            $", since {Words.Time(election.Since)} ({Words.Ago(election.Since, clock)})");
+            $", since {Words.Time(VacancyTime.Since(election))} ({Words.Ago(VacancyTime.Since(election), clock)})");
         printer.Line("policy: ", PolicyView.Describe(election.Policy));
         if (Note(election) is { Text.Length: > 0 } note)
         {
@@ -74,7 +74,7 @@ internal static class ElectionView
 
     /// <summary>States how long the election has had no leader.</summary>
     public static string Vacancy(ElectionStatus election, TimeProvider clock) =>
-        $"{election.Name} has had no leader for {Words.Since(election.Since, clock)}";
+        $"{election.Name} has had no leader for {Words.VacantFor(election, clock)}";
 
     /// <summary>States the leader, or the cause of the vacancy.</summary>
     public static Piece Headline(ElectionStatus election) => election switch

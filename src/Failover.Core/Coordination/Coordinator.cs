@@ -42,6 +42,9 @@ internal sealed class Coordinator
     /// <summary>When the oldest input that is not completely processed arrived; null if there is none. Set it before each call.</summary>
     public TimeSpan? UnreadSince { get; set; }
 
+    /// <summary>The previous coordinator, and when this member last received a message from it. Set it before a term starts.</summary>
+    public (string Member, TimeSpan LastContact)? Predecessor { get; set; }
+
     /// <summary>The maximum number of commands per entry. The driver lowers it on a slow machine; see <see cref="EntrySizer"/>.</summary>
     public int CommandsPerEntry { get; set; } = EntryPlan.MaxCommands;
 
@@ -60,7 +63,7 @@ internal sealed class Coordinator
             StopCoordinating("a later Raft term started");
         }
 
-        _term = new CoordinatorTerm(new TermContext(_settings, _links, _outbox, raftTerm, state, now), _processes);
+        _term = new CoordinatorTerm(new TermContext(_settings, _links, _outbox, raftTerm, state, now), _processes, Predecessor);
         _processes.Update(state);
         _stepDown.BeginTerm(now - (lostSince ?? now));
         foreach (var link in _links.All.ToArray())
@@ -269,6 +272,7 @@ internal sealed class Coordinator
                 term.Reports.Forget(session.Id);
                 term.Rejections.Forget(session.Id);
                 term.Balancer.Forget(session.Id);
+                term.HandOvers.Forget(session.Id);
                 if (session.IsJoined)
                 {
                     term.Candidates.Forget(session.Id.Member);
@@ -354,7 +358,7 @@ internal sealed class Coordinator
         term.Scan.Begin(state);
         foreach (var election in term.Scan.InRoundRobinOrder(term.Worklist.Of(state)))
         {
-            if (!term.Scan.IsDue(election) || WaitsForRegistrations(term, election))
+            if (!term.Scan.IsDue(election) || term.Reports.DelaysVacancy(election))
             {
                 continue;
             }
@@ -385,14 +389,4 @@ internal sealed class Coordinator
 
         term.Scan.End(hasVisited: visits > 0);
     }
-
-    /// <summary>
-    /// A large set of registrations spans several entries. Wait for them, so that the vacancy is filled from all candidates and under their
-    /// policy.
-    /// </summary>
-    private static bool WaitsForRegistrations(CoordinatorTerm term, ElectionState election) =>
-        election.IsVacant
-        && term.Reports.HasWaitingRegistrations
-        && (term.Reports.HasWaitingRegistration(election.Name)
-            || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
 }

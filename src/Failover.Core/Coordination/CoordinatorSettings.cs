@@ -5,6 +5,9 @@ namespace Failover.Coordination;
 /// <summary>The coordinator's settings, already validated.</summary>
 internal sealed record CoordinatorSettings
 {
+    /// <summary>The longest stop timeout that members need not announce, because every handover waits long enough for it.</summary>
+    public static readonly TimeSpan CoveredStopTimeout = TimeSpan.FromSeconds(30);
+
     /// <summary>The member this coordinator runs on.</summary>
     public required string Self { get; init; }
 
@@ -36,8 +39,8 @@ internal sealed record CoordinatorSettings
     /// <summary>How long a new coordinator waits for open sessions to reconnect before it promotes.</summary>
     public TimeSpan SettleTime { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How long a leader may take to release in a handover.</summary>
-    public TimeSpan HandOverTimeout { get; init; } = TimeSpan.FromSeconds(60);
+    /// <summary>The minimum time for which a handover waits; see <see cref="Leaderships.HandOverTimeouts"/>.</summary>
+    public TimeSpan HandOverTimeout { get; init; } = 2 * CoveredStopTimeout;
 
     /// <summary>
     /// How long to wait for the voters to probe the old leader before a promotion request is opened without their results.

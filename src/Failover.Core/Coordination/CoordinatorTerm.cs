@@ -8,11 +8,11 @@ namespace Failover.Coordination;
 /// <summary>The coordinator's components for one Raft term. Each owns its state, which is discarded when the term ends.</summary>
 internal sealed class CoordinatorTerm
 {
-    public CoordinatorTerm(TermContext context, ProcessWatch processes)
+    public CoordinatorTerm(TermContext context, ProcessWatch processes, (string Member, TimeSpan LastContact)? predecessor)
     {
         Context = context;
         Timers = new Timers(context);
-        Leases = new LeaseExpiry(context);
+        Leases = new LeaseExpiry(context, predecessor);
         Crashes = new CrashDetector(context, Leases, processes);
         Admission = new SessionAdmission(context, Leases, Crashes);
         Candidates = new CandidateTracker(context, Crashes);
@@ -22,13 +22,14 @@ internal sealed class CoordinatorTerm
         Reports = new MemberReports(context, Names, Rejections);
         Balancer = new Balancer(context, Candidates);
         Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);
-        Policies = new PolicySettings(context, Reports, Partitions);
+        Policies = new PolicySettings(context, Reports, Partitions, Candidates);
         Releases = new LeadershipReleases(context, Candidates);
         Worklist = new ElectionWorklist(Timers);
         Scan = new ElectionScan(context, Timers, Candidates);
         AddressProbes = new AddressProbes(context);
         Operators = new OperatorRequests(context, Candidates, AddressProbes);
-        Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators);
+        HandOvers = new HandOverTimeouts(context);
+        Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
         Explainer = new ElectionExplainer(context, Worklist, Candidates, Releases, Vacancies, Evidence);
@@ -65,6 +66,8 @@ internal sealed class CoordinatorTerm
     public ElectionWorklist Worklist { get; }
 
     public ElectionScan Scan { get; }
+
+    public HandOverTimeouts HandOvers { get; }
 
     public ElectionDeadlines Deadlines { get; }
 

@@ -69,6 +69,7 @@ internal static class MemberMessages
             term.Balancer.RequestForElection(link.Id, balanced);
         }
 
+        term.HandOvers.Register(link.Id, registrations.Items.Concat(registrations.PartitionSets?.Select(set => set.Settings) ?? []));
         link.HasRegistered |= registrations.IsLast;
         term.Policies.Invalidate();
     }

@@ -43,6 +43,10 @@ internal sealed class Timers(TermContext context)
         timers[key] = new Timer(since, since + duration);
     }
 
+    /// <summary>The duration of a timer, or zero if it does not exist.</summary>
+    public TimeSpan DurationOf(TimerKey key) =>
+        _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) ? timer.End - timer.Since : default;
+
     /// <summary>Whether the timer exists and has elapsed.</summary>
     public bool HasElapsed(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) && context.Now >= timer.End;

@@ -1,4 +1,5 @@
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -15,7 +16,15 @@ internal abstract record ClusterEvent
 
     /// <summary>An election has a new leader. The preceding vacancy is measured by the coordinators' wall clocks.</summary>
     public sealed record Promoted(string Election, long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At, TimeSpan Vacancy)
-        : ClusterEvent;
+        : ClusterEvent
+    {
+        /// <inheritdoc cref="ElectionState.DetectionMs" />
+        public int? DetectionMs { get; init; }
+
+        /// <summary>The time without a leader, including the time to detect a failure; null if that is unknown.</summary>
+        public TimeSpan? WithoutLeader =>
+            VacancyTime.TotalMs(Cause, Vacancy.TotalMilliseconds, DetectionMs) is { } total ? TimeSpan.FromMilliseconds(total) : null;
+    }
 
     public sealed record Vacated(string Election, long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At, string? Reason)
         : ClusterEvent;

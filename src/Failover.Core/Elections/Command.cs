@@ -55,12 +55,20 @@ internal abstract record Command
     /// <summary>Opens a session and closes the member's previous one (rule 4). The incarnation must exceed all earlier ones.</summary>
     public sealed record OpenSession(SessionState Session) : Command
     {
+        /// <summary>See <see cref="CloseSession.DetectionMs"/>; for the previous session.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? DetectionMs { get; init; }
+
         public override string? Apply(Transition transition) => SessionRules.Open(transition, this);
     }
 
     /// <summary>Closes a session that is known to have ended or whose lease has expired, and vacates its elections.</summary>
     public sealed record CloseSession(SessionId Id, VacancyCause Cause, string Reason) : Command
     {
+        /// <summary>See <see cref="ElectionState.DetectionMs"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? DetectionMs { get; init; }
+
         public override string? Apply(Transition transition) => SessionRules.Close(transition, this);
     }
 

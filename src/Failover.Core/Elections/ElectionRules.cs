@@ -80,6 +80,7 @@ internal static class ElectionRules
         {
             Labels = session.Labels,
             VacantMs = vacancy.TotalMilliseconds,
+            DetectionMs = election.DetectionMs,
         };
         var kept = election.History.Length < ElectionState.HistoryLength ? election.History : election.History.RemoveAt(0);
         var counts = election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: not null }
@@ -91,6 +92,7 @@ internal static class ElectionRules
             Reason = null,
             Term = term,
             Since = transition.At,
+            DetectionMs = null,
             History = kept.Add(record),
             HandOver = null,
             Request = null,
@@ -99,7 +101,10 @@ internal static class ElectionRules
             IsForced = force,
             ChosenBy = election.HandOver is { IsRoutine: true } ? election.ChosenBy : by is { IsOperator: true } ? by.Actor : null,
         });
-        transition.Emit(new ClusterEvent.Promoted(election.Name, term, session.Id, election.Cause, transition.At, vacancy));
+        transition.Emit(new ClusterEvent.Promoted(election.Name, term, session.Id, election.Cause, transition.At, vacancy)
+        {
+            DetectionMs = election.DetectionMs,
+        });
         transition.Audit(
             AuditVerbs.Promoted,
             election.Name,

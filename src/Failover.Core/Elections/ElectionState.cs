@@ -30,6 +30,12 @@ internal sealed record ElectionState
     /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public DateTimeOffset Since { get; init; }
 
+    /// <summary>
+    /// During a vacancy, an upper bound of the time from the leader's failure until <see cref="Since"/>, or null. For display only: earlier
+    /// releases drop it, so no rule or hash may depend on it.
+    /// </summary>
+    public int? DetectionMs { get; init; }
+
     /// <summary>The latest leaderships, oldest first.</summary>
     public ImmutableArray<TermRecord> History { get; init; } = [];
 

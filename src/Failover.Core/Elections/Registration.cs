@@ -12,4 +12,8 @@ internal sealed record Registration(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? BalanceDelayMs { get; init; }
+
+    /// <summary>How long the member may take to release, or null if every handover waits that long. Not part of the state.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? StopTimeoutMs { get; init; }
 }

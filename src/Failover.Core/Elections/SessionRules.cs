@@ -17,7 +17,7 @@ internal static class SessionRules
 
         if (member.Session is { } old)
         {
-            End(transition, old, VacancyCause.SessionReplaced, $"{session.Id} opened");
+            End(transition, old, VacancyCause.SessionReplaced, $"{session.Id} opened", command.DetectionMs);
         }
 
         transition.Set(transition.Member(session.Id.Member) with
@@ -38,7 +38,7 @@ internal static class SessionRules
             return $"session {command.Id} is not open";
         }
 
-        End(transition, session, command.Cause, command.Reason);
+        End(transition, session, command.Cause, command.Reason, command.DetectionMs);
         return null;
     }
 
@@ -124,7 +124,7 @@ internal static class SessionRules
     /// Closes a session and vacates its elections, so that no closed session remains a leader. If the session was deposed, the vacancies
     /// are attributed to the operator.
     /// </summary>
-    private static void End(Transition transition, SessionState session, VacancyCause cause, string reason)
+    private static void End(Transition transition, SessionState session, VacancyCause cause, string reason, int? detectionMs)
     {
         cause = session.Deposed is null ? cause : VacancyCause.Operator;
         transition.Set(transition.Member(session.Id.Member) with { Session = null });
@@ -132,7 +132,7 @@ internal static class SessionRules
         transition.Audit("session-closed", member: session.Id.ToString(), cause: cause, reason: reason);
         foreach (var election in transition.State.Elections.Values.Where(election => election.Leader == session.Id))
         {
-            ElectionRules.Vacate(transition, election, cause, reason);
+            ElectionRules.Vacate(transition, election with { DetectionMs = detectionMs }, cause, reason);
         }
 
         if (session.IsJoined)

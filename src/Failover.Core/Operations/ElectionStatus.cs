@@ -39,6 +39,13 @@ public sealed record ElectionStatus
     /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset Since { get; init; }
 
+    /// <summary>
+    /// During a vacancy, an upper bound of the time from the leader's failure until <see cref="Since"/>, in milliseconds. Null if it is
+    /// unknown, or if the leader did not fail.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? DetectionMs { get; init; }
+
     /// <summary>The election's promotion policy.</summary>
     public required PromotionPolicy Policy { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Failover.Sessions;
 
 namespace Failover.Operations;
@@ -16,6 +17,16 @@ public sealed record TermRecord(long Term, SessionId Leader, VacancyCause Cause,
         init => field = value ?? ReadOnlyDictionary<string, string>.Empty;
     } = ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>The duration of the preceding vacancy in milliseconds, by the coordinators' wall clocks. For display only.</summary>
+    /// <summary>
+    /// The duration of the preceding vacancy in milliseconds, by the coordinators' wall clocks. It begins when a failure is detected; add
+    /// <see cref="DetectionMs"/> for the time without a leader. For display only.
+    /// </summary>
     public double VacantMs { get; init; }
+
+    /// <summary>
+    /// An upper bound of the time that it took to detect the previous leader's failure, in milliseconds. Null if it is unknown, or if that
+    /// leader released its leadership. For display only.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? DetectionMs { get; init; }
 }

@@ -28,6 +28,9 @@ internal sealed record ElectionSnapshotDto
 
     public required DateTimeOffset Since { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? DetectionMs { get; init; }
+
     public required ImmutableArray<TermRecord> History { get; init; }
 
     public required int PolicyRevision { get; init; }
@@ -61,6 +64,7 @@ internal sealed record ElectionSnapshotDto
         Cause = election.Cause,
         Reason = election.Reason,
         Since = election.Since,
+        DetectionMs = election.DetectionMs,
         History = election.History,
         PolicyRevision = election.PolicyRevision,
         IsPolicySetByOperator = election.IsPolicySetByOperator,
@@ -84,6 +88,7 @@ internal sealed record ElectionSnapshotDto
         Cause = Cause,
         Reason = Reason,
         Since = Since,
+        DetectionMs = DetectionMs,
         History = History,
         PolicyRevision = PolicyRevision,
         IsPolicySetByOperator = IsPolicySetByOperator ?? PolicyRevision > 1,

@@ -10,7 +10,15 @@ namespace Failover.Serialization;
 /// </remarks>
 internal static class EvidenceDigest
 {
-    public static string Of(Evidence evidence) =>
-        Convert.ToHexStringLower(
-            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(evidence with { IsOldLeaderReplaced = false }, CoreJson.Default.Evidence)));
+    public static string Of(Evidence evidence)
+    {
+        var known = evidence with
+        {
+            IsOldLeaderReplaced = false,
+
+            // The serializer does not reject null items, and log contents must never make the state machine throw.
+            RecentPromotions = [.. evidence.RecentPromotions.Select(term => term is null ? null! : term with { DetectionMs = null })],
+        };
+        return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(known, CoreJson.Default.Evidence)));
+    }
 }

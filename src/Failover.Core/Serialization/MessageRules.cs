@@ -17,7 +17,7 @@ internal static class MessageRules
         SessionMessage.Hello { Session.Lease: { } lease } => lease.LeaseMs > 0 && double.IsFinite(lease.ClockRateTolerance),
         SessionMessage.ProbeResult { HeardMsAgo: { } time } => double.IsFinite(time),
         SessionMessage.Registrations batch => batch.Items.Concat(batch.PartitionSets?.Select(set => set.Settings) ?? [])
-            .All(item => IsValid(item.Policy) && IsTime(item.BalanceDelayMs)),
+            .All(item => IsValid(item.Policy) && IsTime(item.BalanceDelayMs) && IsTime(item.StopTimeoutMs)),
         SessionMessage.CommandRequest { Command: OperatorCommand.PauseElection pause } => IsTime(pause.DurationMs),
         SessionMessage.CommandRequest { Command: OperatorCommand.SetPolicy change } => IsValid(change.Policy),
         _ => true,

@@ -25,6 +25,9 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>When the channel to the last coordinator was lost. Null while a channel is open, and before the first one opens.</summary>
     public TimeSpan? LostSince { get; private set; }
 
+    /// <summary>Which coordinator sent the latest message, and when it arrived; null before the first.</summary>
+    public (string Member, TimeSpan At)? LastReceived { get; private set; }
+
     /// <summary>Whether the coordinator has accepted this session.</summary>
     public bool IsOpen => _phase == Phase.Open;
 
@@ -93,7 +96,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     }
 
     /// <summary>Records that a message arrived.</summary>
-    public void RecordContact(TimeSpan now) => _lastContact = now;
+    public void RecordContact(TimeSpan now) => (_lastContact, LastReceived) = (now, (Coordinator!, now));
 
     /// <summary>Starts a handshake, on a new channel or for a new session.</summary>
     public void BeginHandshake(TimeSpan now) => (_phase, _lastContact) = (Phase.Handshaking, now);

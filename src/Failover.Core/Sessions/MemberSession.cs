@@ -44,6 +44,9 @@ internal sealed class MemberSession
     /// <summary>When the channel to the last coordinator was lost. Null while a channel is open, and before the first one opens.</summary>
     public TimeSpan? LostSince => _channel.LostSince;
 
+    /// <inheritdoc cref="CoordinatorChannel.LastReceived" />
+    public (string Member, TimeSpan At)? LastReceived => _channel.LastReceived;
+
     /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
     public TimeSpan? WakeAt => new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt }.Min();
 

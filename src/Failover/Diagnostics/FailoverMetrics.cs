@@ -132,11 +132,15 @@ internal sealed class FailoverMetrics : IDisposable
     public void Renewed(bool confirmed) =>
         _renewals.Add(1, _cluster, new KeyValuePair<string, object?>("failover.renewal.result", confirmed ? "confirmed" : "failed"));
 
-    public void Promoted(VacancyCause cause, TimeSpan vacancy)
+    /// <summary>Counts a promotion, and records the time without a leader if it is known.</summary>
+    public void Promoted(VacancyCause cause, TimeSpan? withoutLeader)
     {
         var tag = Cause(cause);
         _promotions.Add(1, _cluster, tag);
-        _vacancyDuration.Record(vacancy.TotalSeconds, _cluster, tag);
+        if (withoutLeader is { } known)
+        {
+            _vacancyDuration.Record(known.TotalSeconds, _cluster, tag);
+        }
     }
 
     /// <summary>Counts a request that was opened or escalated.</summary>

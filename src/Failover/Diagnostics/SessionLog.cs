@@ -5,6 +5,13 @@ namespace Failover.Diagnostics;
 /// <summary>Log events of all members' sessions and of coordination. Event ids 2000 to 2999, which never change their meaning.</summary>
 internal static partial class SessionLog
 {
+    /// <summary>The source generator allows only one message per event id.</summary>
+    private static readonly Action<ILogger, string, string, long, VacancyCause, Exception?> PromotedAfterUnknownTime =
+        LoggerMessage.Define<string, string, long, VacancyCause>(
+            LogLevel.Information,
+            new EventId(2200, nameof(Promoted)),
+            "Election {Election}: {Member} was promoted in term {Term} ({Cause}).");
+
     [LoggerMessage(2000, LogLevel.Information, "Session of member {Member} opened, incarnation {Incarnation}.")]
     public static partial void SessionOpened(this ILogger logger, string member, long incarnation);
 
@@ -37,6 +44,19 @@ internal static partial class SessionLog
         "Election {Election}: {Member} was promoted in term {Term} ({Cause}), after {VacancyMilliseconds:0} ms without a leader.")]
     public static partial void Promoted(
         this ILogger logger, string election, string member, long term, VacancyCause cause, double vacancyMilliseconds);
+
+    /// <summary>Logs event 2200, without a duration if that is unknown.</summary>
+    public static void Promoted(this ILogger logger, string election, string member, long term, VacancyCause cause, TimeSpan? withoutLeader)
+    {
+        if (withoutLeader is { } known)
+        {
+            logger.Promoted(election, member, term, cause, known.TotalMilliseconds);
+        }
+        else
+        {
+            PromotedAfterUnknownTime(logger, election, member, term, cause, null);
+        }
+    }
 
     [LoggerMessage(EventId = 2201, Message = "Election {Election}: no leader after term {Term} ({Cause}); last leader: {Member}.")]
     public static partial void Vacated(this ILogger logger, LogLevel level, string election, long term, VacancyCause cause, string member);

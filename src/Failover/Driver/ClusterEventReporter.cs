@@ -49,7 +49,7 @@ internal sealed class ClusterEventReporter(
         switch (change)
         {
             case ClusterEvent.Promoted promoted:
-                metrics.Promoted(promoted.Cause, promoted.Vacancy);
+                metrics.Promoted(promoted.Cause, promoted.WithoutLeader);
                 break;
             case ClusterEvent.RequestChanged { Step: RequestStep.Opened or RequestStep.Escalated } changed:
                 metrics.RequestChanged(changed.Request.Election, changed.Step);
@@ -63,7 +63,7 @@ internal sealed class ClusterEventReporter(
     /// <summary>Uses the wall clocks of the coordinators that timestamped the vacancy and the promotion.</summary>
     private static void Trace(ClusterEvent.Promoted promoted) => FailoverActivity.Record(
         "promotion",
-        promoted.At - promoted.Vacancy,
+        promoted.At - (promoted.WithoutLeader ?? promoted.Vacancy),
         promoted.At,
         ("failover.election", promoted.Election),
         ("failover.term", promoted.Term),
@@ -83,8 +83,7 @@ internal sealed class ClusterEventReporter(
                 break;
             case ClusterEvent.Promoted promoted:
                 Trace(promoted);
-                logger.Promoted(
-                    promoted.Election, promoted.Leader.Member, promoted.Term, promoted.Cause, promoted.Vacancy.TotalMilliseconds);
+                logger.Promoted(promoted.Election, promoted.Leader.Member, promoted.Term, promoted.Cause, promoted.WithoutLeader);
                 break;
             case ClusterEvent.Vacated vacated:
                 severity = isOneOfMany ? LogLevel.Debug : Severity.Of(vacated.Cause);

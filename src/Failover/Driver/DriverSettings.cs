@@ -72,5 +72,8 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
         new(name, options.Priority, options.Promotion.ToPolicy())
         {
             BalanceDelayMs = (options.AutoBalance ?? isPartitionSet) ? (int)options.BalanceDelay.TotalMilliseconds : null,
+            StopTimeoutMs = options.StopTimeout > CoordinatorSettings.CoveredStopTimeout
+                ? (int)options.StopTimeout.TotalMilliseconds
+                : null,
         };
 }

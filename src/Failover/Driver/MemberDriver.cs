@@ -142,6 +142,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public void OnBecameCoordinator(long raftTerm) => _context.Inbox.Post(now =>
     {
         _logger.BecameCoordinator(raftTerm);
+        _context.Coordinator.Predecessor = _context.Session.LastReceived;
         _context.Coordinator.StartCoordinating(raftTerm, _context.Feed.State, now, _context.Session.LostSince);
     });
 

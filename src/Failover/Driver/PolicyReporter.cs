@@ -84,11 +84,17 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
         }
 
         var others = state.VotersOr(members)
-            .Where(other => state.SessionOf(other) is null
-                || (election.Candidates.TryGetValue(other, out var candidate) && candidate.Policy != configured))
+            .Where(voter => state.SessionOf(voter) is null)
+            .Union(election.Candidates.Values.Where(candidate => candidate.Policy != configured).Select(candidate => candidate.Member))
+            .Order(StringComparer.Ordinal)
             .ToArray();
-        return others.Length == 0
-            ? null
-            : $"It changes when every member runs with the same settings. Waiting for {string.Join(", ", others)}";
+        if (others.Length > 0)
+        {
+            return $"It changes when every member runs with the same settings. Waiting for {string.Join(", ", others)}";
+        }
+
+        return ConfiguredPolicy.AwaitsLeader(election)
+            ? "It changes when the election has a leader again, because a failure is decided under the policy that was in effect"
+            : null;
     }
 }

@@ -29,6 +29,7 @@ internal static class ElectionStatusMapping
                 : null,
             Cause = election.Cause,
             Since = election.Since,
+            DetectionMs = election.DetectionMs,
             Policy = election.Policy,
             PolicyRevision = election.PolicyRevision,
             IsPolicySetByOperator = election.IsPolicySetByOperator,

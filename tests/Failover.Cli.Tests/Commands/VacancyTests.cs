@@ -32,6 +32,19 @@ public sealed class VacancyTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_unknown_detection_time_is_not_counted_as_zero()
+    {
+        var election = Paused.Election with { DetectionMs = null, History = [Paused.Election.History[0] with { DetectionMs = null }] };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("elections", "dispatcher"));
+
+        Assert.Contains("has had no leader for at least 2m 58s", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Matches("crash confirmed +unknown", tool.Out.Text);
+    }
+
     [Theory]
     [InlineData("approve --yes", "dispatcher has no open promotion request.")]
     [InlineData("hand-over --yes", "dispatcher has no leader to hand over.")]

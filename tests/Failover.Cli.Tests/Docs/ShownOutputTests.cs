@@ -102,7 +102,10 @@ public sealed partial class ShownOutputTests
                         ],
                         RecentPromotions =
                         [
-                            new TermRecord(4, new SessionId("n2", 2), VacancyCause.CrashConfirmed, FakeCluster.Now.AddDays(-9)) { VacantMs = 61.4 },
+                            new TermRecord(4, new SessionId("n2", 2), VacancyCause.CrashConfirmed, FakeCluster.Now.AddDays(-9))
+                            {
+                                DetectionMs = 61,
+                            },
                             new TermRecord(5, new SessionId("n1", 4), VacancyCause.HandedOver, FakeCluster.Now.AddDays(-2)),
                         ],
                     },

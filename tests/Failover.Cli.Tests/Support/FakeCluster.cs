@@ -71,12 +71,14 @@ internal sealed class FakeCluster
         Since = Now - TimeSpan.FromMinutes(3),
         Policy = PromotionPolicy.Automatic with { Name = PromotionPolicy.OperatorApprovedName, RequestTimeoutMs = 60_000 },
         Candidates = [Candidate("n1", null), Candidate("n2", null)],
-        History = [new TermRecord(term, new SessionId(leader, 4), VacancyCause.CrashConfirmed, Now) { VacantMs = 12.5 }],
+        History = [new TermRecord(term, new SessionId(leader, 4), VacancyCause.CrashConfirmed, Now) { VacantMs = 2.5, DetectionMs = 10 }],
     };
 
     public static ElectionStatus Vacant(int revision = 2, long number = 7, string? candidate = "n2") => Led("n1", 5) with
     {
         Leader = null,
+        Since = Now - TimeSpan.FromSeconds(178),
+        DetectionMs = 2_000,
         Request = Request(revision, number, candidate),
     };
 

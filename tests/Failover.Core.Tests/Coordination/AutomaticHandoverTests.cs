@@ -139,6 +139,8 @@ public sealed class AutomaticHandoverTests
             var hello = new SessionMessage.Hello(Session(member) with { EndPoint = null });
             coordinator.Receive(member, hello with { MaxFormat = member == older ? 0 : DataFormat.Latest });
             coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, configured)]) { IsLast = true });
+            coordinator.Renew(member, urgent: true);
+            coordinator.Renew(member, urgent: true);
             coordinator.CommitAll();
         }
     }

@@ -19,6 +19,62 @@ public sealed class HandOverTests
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
+    [Fact]
+    public void A_handover_keeps_its_target_and_approval_while_the_leader_stops_within_its_timeout()
+    {
+        var coordinator = HandingOverToC(stopTimeoutMs: 120_000).Until(119_000);
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
+        coordinator.Receive("a", new SessionMessage.Goodbye());
+        coordinator.CommitAll();
+
+        Assert.Equal((Id("c"), OperatorOutcome.Done), (coordinator.Log.Election.Leader, coordinator.Log.ResultOf("h").Outcome));
+    }
+
+    [Theory]
+    [InlineData(null, 60)]
+    [InlineData(120_000, 150)]
+    public void A_handover_is_aborted_half_a_minute_after_the_stop_timeout(int? stopTimeoutMs, int seconds)
+    {
+        var coordinator = HandingOverToC(stopTimeoutMs).Until((seconds - 1) * 1_000);
+        Assert.NotNull(coordinator.Log.Election.HandOver);
+
+        coordinator.Until(seconds * 1_000);
+        Assert.Contains($"not released within {seconds} s", coordinator.Log.ResultOf("h").Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_stop_timeout_of_a_partition_set_applies_to_each_partition()
+    {
+        var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
+        var settings = new Registration("orders", 0, PromotionPolicy.Automatic) { StopTimeoutMs = 120_000 };
+        foreach (var member in new[] { "a", "b", "c" })
+        {
+            coordinator.Receive(member, new SessionMessage.Registrations([]) { PartitionSets = [new PartitionRegistration(settings, 2)] });
+            coordinator.CommitAll();
+        }
+
+        var command = new OperatorCommand.HandOverLeadership("orders.0", null, Operator("ann", "h"));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(command));
+        coordinator.CommitAll();
+
+        Assert.NotNull(coordinator.Until(149_000).Log.State.Elections["orders.0"].HandOver);
+    }
+
+    [Fact]
+    public void A_handover_waits_for_the_long_lease_of_a_leader_that_hangs()
+    {
+        var log = LedByA(Approved()).Apply(new Command.Register(Id("a"), []) { Lease = new LeaseRules(100_000, 0.02) });
+        var coordinator = new CoordinatorHarness(log);
+        coordinator.Become();
+        coordinator.SendHello("b");
+        coordinator.SendHello("c");
+        coordinator.Until(1_000);
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", Operator("ann", "h"))));
+        coordinator.Until(103_000);
+
+        Assert.Equal((Id("c"), OperatorOutcome.Done), (coordinator.Log.Election.Leader, coordinator.Log.ResultOf("h").Outcome));
+    }
+
     /// <summary>The test members have no zone, so no two share one.</summary>
     [Theory]
     [InlineData("b")]
@@ -101,5 +157,16 @@ public sealed class HandOverTests
         Assert.Equal(Id("a"), coordinator.Log.Request.Candidate);
         var answer = Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result;
         Assert.Equal((OperatorOutcome.Conflict, "b can not be promoted any more: it has no session"), (answer.Outcome, answer.Message));
+    }
+
+    private static CoordinatorHarness HandingOverToC(int? stopTimeoutMs)
+    {
+        var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
+        var registration = new Registration("e", 0, Approved()) { StopTimeoutMs = stopTimeoutMs };
+        coordinator.Receive("a", new SessionMessage.Registrations([registration]));
+        coordinator.CommitAll();
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", Operator("ann", "h"))));
+        coordinator.CommitAll();
+        return coordinator;
     }
 }

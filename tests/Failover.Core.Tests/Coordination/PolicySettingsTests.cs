@@ -9,6 +9,8 @@ namespace Failover.Core.Tests.Coordination;
 /// </summary>
 public sealed class PolicySettingsTests
 {
+    private const int JoinedChannel = 9;
+
     private readonly CoordinatorHarness _coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
 
     private ElectionState Election => _coordinator.Log.Election;
@@ -76,6 +78,62 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
+    public void A_policy_changes_when_the_last_member_that_disagreed_leaves()
+    {
+        Join("x", PromotionPolicy.Automatic);
+        Announce(Approved(), "a", "b", "c");
+        Assert.Equal(PromotionPolicy.Automatic, Election.Policy);
+
+        _coordinator.Receive("x", new SessionMessage.Goodbye(), JoinedChannel);
+        _coordinator.CommitAll();
+        Assert.Equal(Approved(), Election.Policy);
+    }
+
+    [Fact]
+    public void The_crash_of_the_last_member_with_the_automatic_policy_already_needs_approval()
+    {
+        LeadByJoined(PromotionPolicy.Automatic, others: Approved());
+        CrashJoined();
+
+        Assert.Equal((Approved(), null), (Election.Policy, Election.Leader));
+    }
+
+    [Fact]
+    public void The_crash_of_the_last_member_with_a_stricter_policy_is_decided_under_that_policy()
+    {
+        LeadByJoined(Approved(), others: PromotionPolicy.Automatic);
+        CrashJoined();
+        _coordinator.Until(1_000);
+        Assert.Equal((Approved(), null), (Election.Policy, Election.Leader));
+
+        var request = _coordinator.Log.Request;
+        _coordinator.Execute(new OperatorCommand.Approve("e", request.Number, request.Revision, null, false, Operator("ann", "approve")));
+        Assert.Equal((PromotionPolicy.Automatic, request.Candidate), (Election.Policy, Election.Leader));
+    }
+
+    [Fact]
+    public void The_shutdown_of_the_last_member_with_a_stricter_policy_needs_no_approval()
+    {
+        LeadByJoined(Approved(), others: PromotionPolicy.Automatic);
+        _coordinator.Receive("x", new SessionMessage.Goodbye(), JoinedChannel);
+        _coordinator.CommitAll();
+
+        Assert.Equal((PromotionPolicy.Automatic, false), (Election.Policy, Election.IsVacant));
+    }
+
+    [Fact]
+    public void A_policy_that_may_require_approval_stays_while_the_leader_is_silent()
+    {
+        Announce(Approved(), "a", "b", "c");
+        _coordinator.At(1_500);
+        Announce(PromotionPolicy.Automatic, "a", "b", "c");
+        Assert.Equal(Approved(), Election.Policy);
+
+        _coordinator.Until(2_000);
+        Assert.Equal(PromotionPolicy.Automatic, Election.Policy);
+    }
+
+    [Fact]
     public void A_policy_set_by_an_operator_stays_until_it_is_reset()
     {
         _coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "set")));
@@ -108,6 +166,37 @@ public sealed class PolicySettingsTests
     private ConfiguredPolicy Configured => ConfiguredPolicy.Of(_coordinator.Log.State, Election)!;
 
     private static SessionMessage.Registrations Announcement(PromotionPolicy policy) => new([new Registration("e", 0, policy)]) { IsLast = true };
+
+    private void Join(string member, PromotionPolicy policy)
+    {
+        _coordinator.Receive(member, new SessionMessage.Hello(Session(member) with { IsJoined = true }), JoinedChannel);
+        _coordinator.CompleteProbe(refused: false, ProcessOf(member));
+        _coordinator.CommitAll();
+        _coordinator.Receive(member, Announcement(policy), JoinedChannel);
+        _coordinator.CommitAll();
+    }
+
+    /// <summary>The end of a start-first rollout: only the leader, the non-voting member x, has the policy in effect.</summary>
+    private void LeadByJoined(PromotionPolicy policy, PromotionPolicy others)
+    {
+        Join("x", PromotionPolicy.Automatic);
+        _coordinator.Log.Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("x")));
+        _coordinator.Log.Apply(
+            new Command.ChangePolicy("e", policy, By("initial")) { FollowsSettings = true },
+            new Command.Register(Id("x"), [new Registration("e", 0, policy)]));
+        _coordinator.Coordinator.Applied(_coordinator.Log.State, _coordinator.Log.Events, _coordinator.Now);
+        Announce(others, "a", "b", "c");
+        Assert.Equal((policy, Id("x")), (Election.Policy, Election.Leader));
+    }
+
+    private void CrashJoined()
+    {
+        _coordinator.Coordinator.Disconnected(JoinedChannel, _coordinator.Now);
+        _coordinator.CloseIdleConnection("x");
+        _coordinator.CompleteProbe(refused: true);
+        _coordinator.CommitAll();
+        Assert.Equal(VacancyCause.CrashConfirmed, Election.Cause);
+    }
 
     private void Announce(PromotionPolicy policy, params IReadOnlyList<string> members)
     {

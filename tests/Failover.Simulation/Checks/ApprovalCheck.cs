@@ -327,8 +327,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     /// <summary>The policy that all members have configured; null while they differ or one has no session.</summary>
     private PromotionPolicy? AgreedPolicy(string election)
     {
-        var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => hostId != World.Settings.Witness)
-            .Select(WorldSettings.NameOf);
+        var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => !World.Settings.IsWitness(hostId))
+            .Select(WorldSettings.NameOf)
+            .Union(_open.Where(open => _configured.ContainsKey((election, open.Value.Process))).Select(open => open.Key));
         var configured = candidates
             .Select(member =>
                 _open.TryGetValue(member, out var session) ? _configured.GetValueOrDefault((election, session.Process)) : null)

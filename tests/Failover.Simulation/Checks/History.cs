@@ -39,6 +39,7 @@ internal sealed class History
             :
             [
                 approvals,
+                new PolicyChangeCheck(world),
                 new OneLeaderCheck(world),
                 new LeaseCheck(world),
                 new TermsRiseCheck(world),

@@ -30,8 +30,8 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
             host.ApplyLag = 0;
             SetFitness(host, null);
             world.StartProcess(host);
-            host.Process!.CrashAfterOutputs = null;
-            host.Process.RecoverApplication();
+            host.Process?.CrashAfterOutputs = null;
+            host.Process?.RecoverApplication();
         }
 
         Supervise();
@@ -54,7 +54,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     {
         world.Trace.Line($"FAULT {fault}");
         world.Coverage.Mark($"fault: {fault.Kind}");
-        var host = HostOf(fault);
+        var host = fault.Kind >= FaultKind.StartInstance ? world.Joined[fault.Host] : HostOf(fault);
         switch (fault.Kind)
         {
             case FaultKind.CrashProcess:
@@ -107,6 +107,13 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 host.Policy = WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail));
                 host.Process?.Shutdown();
                 StartLater(host, fault.Duration + 500_000);
+                break;
+            case FaultKind.StartInstance:
+                (host.IsLost, host.Policy) = (false, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)));
+                world.StartProcess(host);
+                break;
+            case FaultKind.RetireInstance:
+                Retire(host, fault.Detail);
                 break;
             default:
                 InjectIntoApplication(fault, host);
@@ -175,6 +182,19 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         host.IsOn = !silently;
         host.Process?.Die(silently);
         StartLater(host, duration);
+    }
+
+    private static void Retire(Host host, int detail)
+    {
+        host.IsLost = true;
+        if (detail % 3 == 0)
+        {
+            host.Process?.Shutdown();
+            return;
+        }
+
+        host.IsOn = detail % 3 == 1;
+        host.Process?.Die(silently: !host.IsOn);
     }
 
     private void CrashAll(Fault fault)

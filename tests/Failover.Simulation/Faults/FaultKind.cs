@@ -71,4 +71,10 @@ internal enum FaultKind
 
     /// <summary>An operator adds, removes, replaces or moves a voter.</summary>
     ChangeMembers,
+
+    /// <summary>A non-voting member starts with another configured policy: the first half of a start-first rollout.</summary>
+    StartInstance,
+
+    /// <summary>A non-voting member shuts down, crashes or loses power, and is not restarted.</summary>
+    RetireInstance,
 }

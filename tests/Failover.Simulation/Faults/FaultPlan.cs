@@ -70,6 +70,32 @@ internal static class FaultPlan
         }
     }
 
+    /// <summary>
+    /// Two start-first rollouts, as a Kubernetes Deployment does them: two instances with another policy start, and then the two old ones
+    /// end. Sometimes the leader loses power together with the last old one.
+    /// </summary>
+    public static IEnumerable<Fault> DrawRollouts(WorldSettings settings, Prng random)
+    {
+        var id = 500;
+        foreach (var (start, old, fresh) in new[] { (4_000_000L, 0, 2), (15_000_000L, 2, 0) })
+        {
+            var (policy, last) = (random.Below(1_000), start + random.Between(4_000_000, 6_000_000));
+            yield return new Fault(start, FaultKind.StartInstance, fresh, 0, 0, policy, ++id);
+            yield return new Fault(start + random.Between(0, 500_000), FaultKind.StartInstance, fresh + 1, 0, 0, policy, ++id);
+            yield return new Fault(start + 1_000_000, FaultKind.RetireInstance, old, 0, 0, random.Below(1_000), ++id);
+            for (var at = start + 2_000_000; at < last; at += 500_000)
+            {
+                yield return Draw(settings, random, FaultKind.Approve, at, ++id);
+            }
+
+            yield return new Fault(last, FaultKind.RetireInstance, old + 1, 0, 0, random.Below(1_000), ++id);
+            if (random.Chance(40))
+            {
+                yield return new Fault(last + random.Between(0, 200_000), FaultKind.PowerOff, 0, 0, 3_000_000, Detail: 0, ++id);
+            }
+        }
+    }
+
     /// <summary>Membership changes, some in quick succession and some while members lag. Other members miss several changes.</summary>
     public static IEnumerable<Fault> DrawChanges(WorldSettings settings, Prng random)
     {

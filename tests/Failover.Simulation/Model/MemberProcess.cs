@@ -182,6 +182,7 @@ internal sealed class MemberProcess
     public void BecameCoordinator(long raftTerm) => Post(now =>
     {
         World.Trace.Line($"{Host.Member}: coordinates in Raft term {raftTerm}");
+        Coordinator.Predecessor = Session.LastReceived;
         Coordinator.StartCoordinating(raftTerm, State, now, Session.LostSince);
     });
 

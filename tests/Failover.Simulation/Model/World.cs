@@ -47,6 +47,7 @@ internal sealed class World
             var clock = new HostClock(Random.Between(1_000_000, 1_000_000_000), Random.Between(-9_900, 9_900));
             var name = settings.ChangesVoters ? WorldSettings.NameOf(hostId) : $"j{hostId}";
             Joined.Add(new Host(hostId, name, clock, null) { Lease = settings.Lease, IsJoined = true, CanVote = settings.ChangesVoters });
+            Joined[^1].IsLost = settings.StartsFirst && Joined.Count > settings.Joined / 2;
         }
     }
 
@@ -284,7 +285,7 @@ internal sealed class World
         Process = process,
         IsJoined = host.IsJoined,
         CanVote = host.CanVote,
-        Registrations = host.Id == Settings.Witness
+        Registrations = Settings.IsWitness(host.Id)
             ? []
             : [.. Enumerable.Range(1, Settings.Elections)
                 .Select(election => new Registration($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))

@@ -19,6 +19,9 @@ internal sealed record WorldSettings
     /// <summary>Whether the last election is removed and created again.</summary>
     public bool Removes { get; init; }
 
+    /// <summary>Whether only the non-voting members are candidates, and half of them wait to be started by a rollout.</summary>
+    public bool StartsFirst { get; init; }
+
     /// <summary>The number of elections. Every member except the witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 
@@ -82,6 +85,8 @@ internal sealed record WorldSettings
         var rate = random.Chance(70) ? -120_000 : 120_000;
         return this with { DriftingHost = hostId, ClockRates = [.. ClockRates.Select((known, at) => at == hostId ? rate : known)] };
     }
+
+    public bool IsWitness(int hostId) => hostId == Witness || (StartsFirst && hostId < Members);
 
     public PromotionPolicy PolicyOf(int election) => election < Policies.Count ? Policies[election] : PromotionPolicy.Automatic;
 

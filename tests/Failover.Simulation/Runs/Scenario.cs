@@ -30,10 +30,17 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             settings = settings.WithDriftingHost(new Prng(~seed));
         }
 
+        if (seed % Kinds == 16)
+        {
+            settings = settings with { StartsFirst = true, Joined = 4, Witness = -1 };
+        }
+
         var plan = FaultPlan.Draw(settings, random);
         return new Scenario(seed, settings, (seed % 10) switch
         {
             4 or 9 => [.. plan, .. FaultPlan.DrawMoves(settings, new Prng(~seed))],
+            // Half of them without other faults, which would often restart a member and so hide a missing check.
+            _ when settings.StartsFirst => [.. seed / Kinds % 2 == 0 ? [] : plan, .. FaultPlan.DrawRollouts(settings, new Prng(~seed))],
             6 => [.. plan, .. FaultPlan.DrawUpdates(settings, new Prng(~seed))],
             // No other faults, which would mask those of the membership changes.
             _ when settings.ChangesVoters && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],

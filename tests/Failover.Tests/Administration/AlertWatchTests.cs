@@ -17,6 +17,7 @@ public sealed class AlertWatchTests
         Assert.Empty(Evaluate(29, coordinator: "n1"));
         var reported = Assert.Single(Evaluate(30, coordinator: "n1"));
         Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
+        Assert.Equal("orders has had no leader for 32 s (crash confirmed).", reported.Text);
         Assert.Empty(Evaluate(31, coordinator: "n1"));
 
         // The receiver is also notified of the new leader and the resolved alerts. The next vacancy is a new event.
@@ -141,6 +142,7 @@ public sealed class AlertWatchTests
                     Leader = leader is null ? null : new LeaderInfo(leader, 1, null, new Dictionary<string, string>()),
                     Cause = VacancyCause.CrashConfirmed,
                     Since = DateTimeOffset.FromUnixTimeSeconds(1000),
+                    DetectionMs = leader is null ? 2_000 : null,
                     Policy = new PromotionPolicy(),
                     Candidates = [],
                     History = [],

@@ -90,6 +90,14 @@ public sealed class MetricsTests : IDisposable
     }
 
     [Fact]
+    public void An_unknown_time_without_a_leader_is_not_recorded()
+    {
+        _metrics.Promoted(VacancyCause.LeaseExpired, null);
+
+        Assert.Equal(["failover.promotions {promotion} 1 failover.cause=lease_expired"], _measurements);
+    }
+
+    [Fact]
     public void The_remaining_lease_is_observed_while_there_is_one()
     {
         _listener.RecordObservableInstruments();

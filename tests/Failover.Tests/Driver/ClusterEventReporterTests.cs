@@ -74,6 +74,24 @@ public sealed class ClusterEventReporterTests
         }
     }
 
+    [Theory]
+    [InlineData(VacancyCause.LeaseExpired, 2_040, "(LeaseExpired), after 2140 ms without a leader.")]
+    [InlineData(VacancyCause.LeaseExpired, null, "(LeaseExpired).")]
+    [InlineData(VacancyCause.Resigned, null, "(Resigned), after 100 ms without a leader.")]
+    public async Task A_promotion_is_logged_with_the_time_without_a_leader_if_known(VacancyCause cause, int? detectionMs, string end)
+    {
+        using var metrics = new FailoverMetrics(() => null);
+        using var logs = new LogRecorder();
+        var member = new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default };
+        var promoted = new ClusterEvent.Promoted(
+            "orders", 2, new SessionId("n2", 1), cause, DateTimeOffset.UnixEpoch, TimeSpan.FromSeconds(0.1));
+
+        new ClusterEventReporter(member, ["n1", "n2"], metrics, logs)
+            .Report(ClusterState.Initial, [promoted with { DetectionMs = detectionMs }], isNew: true, isCoordinator: true);
+
+        Assert.EndsWith(end, (await logs.NextAsync(2200)).Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Many_vacancies_are_one_warning()
     {

@@ -57,6 +57,20 @@ public sealed class PolicyReporterTests
         Assert.Empty(logs.TakeIds());
     }
 
+    [Fact]
+    public async Task A_non_voting_member_with_other_settings_is_named()
+    {
+        using var logs = new LogRecorder();
+        var candidates = Ordinal.Empty<Candidate>()
+            .Add("n1", new Candidate("n1", 0, Process) { Policy = Approved })
+            .Add("old", new Candidate("old", 0, Guid.Empty) { Policy = PromotionPolicy.Automatic });
+        var elections = ElectionTable.Empty.With(new ElectionState { Name = "e0", Candidates = candidates });
+
+        ReporterOf(1, logs).CompareRegistered(ClusterState.Initial with { Elections = elections });
+
+        Assert.Contains("Waiting for n1, n2, old", (await logs.NextAsync(PolicyDiffers)).Message, StringComparison.Ordinal);
+    }
+
     private static PolicyReporter ReporterOf(int elections, LogRecorder logs) => new(
         new MemberSettings
         {

@@ -5,7 +5,8 @@ using Failover.Elections;
 namespace Failover.Coordination.Leaderships;
 
 /// <summary>Expires quarantines, pauses, policy windows and handovers.</summary>
-internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateTracker candidates, OperatorRequests operators)
+internal sealed class ElectionDeadlines(
+    TermContext context, Timers timers, CandidateTracker candidates, OperatorRequests operators, HandOverTimeouts handOvers)
 {
     /// <summary>Starts timers only for committed state, because a planned change may never be committed.</summary>
     public void Visit(EntryPlan plan, string name)
@@ -37,7 +38,13 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
 
         if (election.HandOver is { } handOver)
         {
-            timers.Start(TimerKey.HandOver(election, handOver), context.Settings.HandOverTimeout);
+            // The timer is never shortened, so that a slow leader's handover does not expire at the moment of its release.
+            var (key, timeout) = (TimerKey.HandOver(election, handOver), handOvers.Of(election, handOver));
+            if (timeout > timers.DurationOf(key))
+            {
+                timers.Start(key, timeout);
+            }
+
             if (handOver.Force)
             {
                 timers.Start(TimerKey.ForcedRelease(election, handOver), context.Settings.ForceDelay);
@@ -98,7 +105,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
         if (timers.HasElapsed(TimerKey.HandOver(election, handOver)))
         {
             var missing = election.IsVacant ? "its successor was not promoted" : "it was not released";
-            var reason = $"{missing} within {context.Settings.HandOverTimeout.TotalSeconds:F0} s";
+            var reason = $"{missing} within {timers.DurationOf(TimerKey.HandOver(election, handOver)).TotalSeconds:F0} s";
             plan.Add(new Command.AbortHandOver(election.Name, election.Term, reason));
         }
     }

@@ -43,7 +43,10 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
 
         foreach (var session in context.OpenSessions.Where(HasCrashed))
         {
-            plan.Add(new Command.CloseSession(session.Id, VacancyCause.CrashConfirmed, "its process has ended, and no longer answers"));
+            plan.Add(new Command.CloseSession(session.Id, VacancyCause.CrashConfirmed, "its process has ended, and no longer answers")
+            {
+                DetectionMs = leases.DetectionMsOf(session, processes.FindEnd(session)),
+            });
         }
     }
 

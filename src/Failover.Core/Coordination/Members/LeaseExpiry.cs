@@ -7,7 +7,7 @@ namespace Failover.Coordination.Members;
 /// Rule 3: closes a session that has not renewed for so long that its lease must have expired. The member's lease duration applies, not the
 /// coordinator's. Tracks each session's last renewal and announced lease settings.
 /// </summary>
-internal sealed class LeaseExpiry(TermContext context)
+internal sealed class LeaseExpiry(TermContext context, (string Member, TimeSpan LastContact)? predecessor = null)
 {
     /// <summary>When the last confirmable renewal of each open session was received.</summary>
     private readonly Dictionary<SessionId, TimeSpan> _lastContact = [];
@@ -74,6 +74,19 @@ internal sealed class LeaseExpiry(TermContext context)
     /// <summary>The lease settings that an open session announced, or null.</summary>
     public LeaseRules? LeaseOf(SessionState session) => _leases.GetValueOrDefault(session.Id) ?? session.Lease;
 
+    /// <summary>
+    /// An upper bound of the time since a session failed, or null if none is known. It counts from the last contact, or from the
+    /// end of the process, unless that had been silent before. A new coordinator knows the last contact only of its predecessor.
+    /// </summary>
+    public int? DetectionMsOf(SessionState session, TimeSpan? endedAt = null)
+    {
+        TimeSpan? lastContact = _lastContact.TryGetValue(session.Id, out var at) ? at
+            : predecessor?.Member == session.Id.Member ? predecessor.Value.LastContact
+            : null;
+        var failedAt = endedAt is null || endedAt - lastContact > ExpiryTimeOf(session) / 2 ? lastContact : endedAt;
+        return context.Now - failedAt is { } elapsed ? (int)Math.Min(Math.Ceiling(elapsed.TotalMilliseconds), int.MaxValue) : null;
+    }
+
     /// <summary>Closes expired sessions. The expiry time counts from the start of this Raft term at the earliest.</summary>
     public void CloseExpired(EntryPlan plan)
     {
@@ -91,7 +104,8 @@ internal sealed class LeaseExpiry(TermContext context)
             }
 
             var cause = session.Deposed is null ? VacancyCause.LeaseExpired : VacancyCause.Operator;
-            plan.Add(new Command.CloseSession(session.Id, cause, $"no renewal for {expiryTime.TotalMilliseconds:F0} ms"));
+            var reason = $"no renewal for {expiryTime.TotalMilliseconds:F0} ms";
+            plan.Add(new Command.CloseSession(session.Id, cause, reason) { DetectionMs = DetectionMsOf(session) });
         }
     }
 

@@ -68,8 +68,15 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
     public bool IsKnown(string election) =>
         context.State.Elections.ContainsKey(election) || _registrations.Values.Any(own => own.Has(election));
 
-    /// <summary>Whether a registration for the election has not fit into an entry yet.</summary>
-    public bool HasWaitingRegistration(string election) => _registrations.Values.Any(own => own.IsWaiting(election));
+    /// <summary>
+    /// A large set of registrations spans several entries. A vacancy waits for them, so that it is filled from all candidates and under
+    /// their policy.
+    /// </summary>
+    public bool DelaysVacancy(ElectionState election) =>
+        election.IsVacant
+        && HasWaitingRegistrations
+        && (_registrations.Values.Any(own => own.IsWaiting(election.Name))
+            || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
 
     /// <summary>Records why a member is unhealthy, or null if it is healthy. Returns true if this differs from the log.</summary>
     public bool ReportFitness(SessionId session, string? unfit)

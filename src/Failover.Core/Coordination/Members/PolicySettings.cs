@@ -5,31 +5,41 @@ namespace Failover.Coordination.Members;
 /// <summary>
 /// Updates an election's policy from the settings once all members announce the same policy (docs/design/coordinator.md).
 /// </summary>
-internal sealed class PolicySettings(TermContext context, MemberReports reports, PartitionAdmission partitions)
+internal sealed class PolicySettings(
+    TermContext context, MemberReports reports, PartitionAdmission partitions, ICandidateTracker candidates)
 {
+    /// <summary>The elections whose change waits until they have a live leader again.</summary>
+    private readonly List<string> _deferred = [];
+
     /// <summary>
-    /// Whether all policies are up to date with the announced settings. Avoids scanning every election for a rare change.
+    /// The members for which all policies were last found up to date, or null. Avoids scanning every election for a rare change.
     /// </summary>
-    private bool _isUpToDate;
+    private object? _checkedMembers;
 
     /// <summary>Whether a configured policy is applied only in part, because a member does not support the latest data format.</summary>
     private bool _awaitsFormat;
 
     /// <summary>Requests a new check, after a member has announced its settings or a policy has changed.</summary>
-    public void Invalidate() => _isUpToDate = false;
+    public void Invalidate() => _checkedMembers = null;
 
     public void Reconcile(EntryPlan plan)
     {
         if (_awaitsFormat && FormatGate.Check(context, plan.State) is (false, null))
         {
-            (_awaitsFormat, _isUpToDate) = (false, false);
+            (_awaitsFormat, _checkedMembers) = (false, null);
         }
 
-        if (_isUpToDate || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
+        // A member that leaves may be the last one that disagreed.
+        var isUpToDate = ReferenceEquals(_checkedMembers, plan.State.Members)
+            && _deferred.TrueForAll(name => plan.State.Elections.TryGetValue(name, out var election) && MustKeepPolicy(election));
+        if (isUpToDate || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
         {
             return;
         }
 
+        Invalidate();
+        _deferred.Clear();
+        var planned = plan.Count;
         foreach (var election in plan.State.Elections.Values.Where(election => !election.IsPolicySetByOperator))
         {
             if (plan.IsFull)
@@ -43,11 +53,22 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
             }
         }
 
-        _isUpToDate = plan.IsEmpty;
+        _checkedMembers = plan.Count == planned ? plan.State.Members : null;
     }
+
+    /// <summary>An unresponsive leader may have failed together with a member whose session was closed first.</summary>
+    private bool MustKeepPolicy(ElectionState election) => election.Leader is { } leader
+        ? ApprovalRules.MayRequireApproval(election.Policy) && candidates.WhyUnavailable(leader) is not null
+        : ConfiguredPolicy.AwaitsLeader(election);
 
     private void Apply(EntryPlan plan, ElectionState election, PromotionPolicy configured)
     {
+        if (MustKeepPolicy(election))
+        {
+            _deferred.Add(election.Name);
+            return;
+        }
+
         if (configured.InFormat(plan.State.Format) != configured)
         {
             _awaitsFormat = _awaitsFormat || FormatGate.Check(context, plan.State) is not (false, null);

@@ -90,6 +90,10 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         && findings.IsGone
         && findings.IsRecent(now, settings.Timing.Lease);
 
+    /// <summary>When the watch connection to the session's process closed, or null.</summary>
+    public TimeSpan? FindEnd(SessionState session) =>
+        FindAddress(session) is { } process ? _processes.GetValueOrDefault(process)?.EndedAt : null;
+
     /// <summary>The address at which to watch a session's process, or null if only lease expiry can prove its end.</summary>
     private ProcessAddress? FindAddress(SessionState session) => settings.ConfirmCrashes
         && session is { EndPoint: { } endPoint, Lease: not { ExpiryOnly: true } } && session.Id.Member != settings.Self

@@ -141,7 +141,8 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             var mayOpen = plan.State.SessionOf(session.Id.Member) is not { } older
                 || older.Id.Incarnation >= session.Id.Incarnation
                 || crashes.MayReplace(older, session, plan.State);
-            if (mayOpen && !plan.Add(new Command.OpenSession(session)))
+            var detectionMs = plan.State.SessionOf(session.Id.Member) is { } replaced ? leases.DetectionMsOf(replaced) : null;
+            if (mayOpen && !plan.Add(new Command.OpenSession(session) { DetectionMs = detectionMs }))
             {
                 _verified.Remove(session.Id.Member);
             }

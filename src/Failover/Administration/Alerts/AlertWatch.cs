@@ -127,10 +127,11 @@ internal sealed class AlertWatch(TimeSpan delay)
         }
         else if (election.Leader is null)
         {
+            var duration = VacancyTime.Describe(election, delay, span => ConfigurationProblems.Show(span));
             yield return Create(
                 $"{election.Name}-after-term-{election.Term}-{election.Since.ToUnixTimeSeconds()}",
                 Alert.NobodyLeads,
-                $"{election.Name} has had no leader for {ConfigurationProblems.Show(delay)} ({cause}).");
+                $"{election.Name} has had no leader for {duration} ({cause}).");
         }
 
         // Ids include a replicated timestamp, so they stay unique even after all data directories have been replaced.

@@ -41,11 +41,12 @@ internal sealed class PartitionSetAlerts(TimeSpan delay)
     {
         var count = CountText.Of(alike.Count(), "partition");
         var causes = string.Join("; ", alike.Select(election => VacancyText.WhileVacant(election.Cause)).Distinct());
+        var duration = VacancyTime.Describe(alike.MinBy(VacancyTime.Since)!, delay, span => ConfigurationProblems.Show(span));
         return alike.Key switch
         {
             Alert.RequestOpened => $"Promotion is awaiting approval for {count} ({causes})",
             Alert.RequestEscalated => $"Promotion is still undecided for {count} ({causes})",
-            _ => $"The set has been incomplete for {ConfigurationProblems.Show(delay)}, with no leader for {count} ({causes})",
+            _ => $"The set has been incomplete for {duration}, with no leader for {count} ({causes})",
         };
     }
 }

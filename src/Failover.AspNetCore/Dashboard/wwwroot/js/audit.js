@@ -2,7 +2,7 @@
 
 import { h, bdi, update } from './dom.js';
 import { read } from './api.js';
-import { duration, timeOf } from './words.js';
+import { duration, isDetected, timeOf } from './words.js';
 
 const PAGE = 15;
 
@@ -87,7 +87,7 @@ const row = ({ record, action, explanation }) => h('tr', { 'data-key': String(re
   h('td', null, joined([
     record.actor ? h('strong', null, bdi(record.actor)) : null,
     explanation ? bdi(explanation) : null,
-    record.vacantMs ? `vacant for ${duration(record.vacantMs)}` : null,
+    record.vacantMs ? `vacant for ${duration(record.vacantMs)}${isDetected(record.cause) ? ' after detection' : ''}` : null,
   ])));
 
 // A record names a session as member#number.

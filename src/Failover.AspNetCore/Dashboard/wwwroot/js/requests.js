@@ -3,7 +3,7 @@
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
 import { forElection } from './permissions.js';
-import { ago, causeOf, count, duration, lasting, reachabilityOf, sentence, session, timeOf, vacancyOf } from './words.js';
+import { ago, causeOf, count, duration, reachabilityOf, sentence, session, timeOf, vacancyOf, vacantFor } from './words.js';
 
 /** A vacancy without a request: its duration and cause, and the command that ends it. */
 export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${election.name} has no leader` },
@@ -18,7 +18,7 @@ export function nextStepButton({ name, nextStep }) {
   return text ? h('button', { type: 'button', ...(act === 'explain' ? {} : forElection(name)), 'aria-label': `${text}: ${name}`, 'data-key': act, 'data-act': act, 'data-election': name }, text) : null;
 }
 
-const headline = election => h('p', { class: 'vacancy' }, bdi(election.name), ` has had no leader for ${lasting(election.since)}`);
+const headline = election => h('p', { class: 'vacancy' }, bdi(election.name), ` has had no leader for ${vacantFor(election)}`);
 
 /** The open request of an election. What an operator has to know first stands first: that nobody leads, and for how long. */
 export function requestCard(election) {

@@ -65,7 +65,7 @@ function spansOf({ history, leader, since, cause }) {
   const spans = history.flatMap((record, index) => {
     const from = Date.parse(record.at);
     const next = history[index + 1];
-    const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs : leader ? Infinity : Date.parse(since));
+    const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs - (next.detectionMs ?? 0) : leader ? Infinity : Date.parse(since));
     return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [{ from: to, to: Date.parse(next.at), why: causeOf(next.cause) }] : [])];
   });
   return leader ? spans : [...spans, { from: Date.parse(since), to: Infinity, why: causeOf(cause) }];

@@ -83,8 +83,15 @@ export function lasting(text) {
   return `${Math.floor(seconds / 86_400)} d ${Math.floor((seconds % 86_400) / 3600)} h`;
 }
 
+export const isDetected = cause => ['CrashConfirmed', 'LeaseExpired', 'SessionReplaced'].includes(cause);
+const isDetectionUnknown = ({ cause, detectionMs }) => isDetected(cause) && detectionMs === undefined;
+
 /** The log has no time for a hand-over: release and promotion are one entry. */
-export const vacantBefore = record => (record.cause === 'HandedOver' && record.vacantMs === 0 ? '–' : duration(record.vacantMs));
+export const vacantBefore = record => (record.cause === 'HandedOver' && record.vacantMs === 0 ? '–'
+  : isDetectionUnknown(record) ? 'unknown' : duration(record.vacantMs + (record.detectionMs ?? 0)));
+
+export const vacantFor = election =>
+  `${isDetectionUnknown(election) ? 'at least ' : ''}${lasting(new Date(Date.parse(election.since) - (election.detectionMs ?? 0)).toISOString())}`;
 
 /** A reason as one line: what was pasted from a table or a mail brings tabs and line breaks along. */
 export const oneLine = text => text.replace(/\s+/g, blanks => (/^ +$/.test(blanks) ? blanks : ' ')).trim();
