@@ -129,6 +129,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public async Task<RaftResponse> HandleAsync(string sender, RaftRequest request)
     {
         _terms.Check(sender, request.RaftTerm);
+        await CommitCheck.EnsureAsync(Log, sender, request, _failure).ConfigureAwait(false);
         var member = _members[sender];
         var response = request switch
         {
