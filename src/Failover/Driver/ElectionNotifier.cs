@@ -107,7 +107,11 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         var many = ManyVacancies.Of(known.Where(snapshot => snapshot.IsVacant).Select(snapshot => snapshot.Cause));
         foreach (var snapshot in known)
         {
-            _observers[snapshot.Election].OnChanged(snapshot, snapshot.IsVacant ? many : null);
+            var observer = _observers[snapshot.Election];
+            if (ElectionSnapshots.WithoutRollback(snapshot, observer.Current, feed.State) is { } next)
+            {
+                observer.OnChanged(next, snapshot.IsVacant ? many : null);
+            }
         }
     }
 

@@ -59,6 +59,25 @@ internal static class ElectionSnapshots
         yield return Of(state, election, self);
     }
 
+    /// <summary>
+    /// Returns what to publish instead of a snapshot, or null for nothing. A recovered state may be older than what watchers have seen. They
+    /// then see a vacancy in their last term, until the first leader of the recovered cluster.
+    /// </summary>
+    public static ElectionSnapshot? WithoutRollback(ElectionSnapshot snapshot, ElectionSnapshot published, ClusterState state)
+    {
+        var isRollback = snapshot.Term < state.LowestTerm
+            && (snapshot.Term < published.Term || (snapshot.Term == published.Term && published.IsVacant));
+        return !isRollback ? snapshot
+            : published.IsVacant ? null
+            : published with
+            {
+                Leader = null,
+                IsSelf = false,
+                Cause = VacancyCause.Operator,
+                Since = state.Audit.Records is [.., var newest] ? newest.At : published.Since,
+            };
+    }
+
     private static LeaderInfo Describe(ClusterState state, SessionId leader)
     {
         var session = state.Find(leader);

@@ -8,6 +8,9 @@ namespace Failover.Driver;
 /// </summary>
 internal interface IElectionObserver
 {
+    /// <summary>The state that was last passed to <see cref="OnChanged"/>.</summary>
+    ElectionSnapshot Current { get; }
+
     /// <summary>The term, the leader or the vacancy changed. Called for every change, in order.</summary>
     /// <param name="snapshot">The new state.</param>
     /// <param name="among">The batch that this vacancy belongs to, if many began at once. Used for logging.</param>
