@@ -9,7 +9,7 @@ internal static class ReleasedSources
 {
     /// <summary>
     /// Atomically extracts the given paths (by default, all) of a commit, identified by its full hash, into a new directory. Skips the test
-    /// if git or the history is missing.
+    /// if git or the history is missing, except in CI, where a skip would hide that compatibility was not tested.
     /// </summary>
     public static async Task CheckOutAsync(string repository, string commit, string directory, params string[] paths)
     {
@@ -19,7 +19,9 @@ internal static class ReleasedSources
         if (await RunGitAsync(repository, ["archive", "--output", archive, commit, .. paths]) is { } problem)
         {
             Directory.Delete(partial, recursive: true);
-            Assert.Skip($"needs git and the commit {commit} of the repository's history: {problem}");
+            var reason = $"needs git and the commit {commit} of the repository's history (try 'git fetch --unshallow'): {problem}";
+            Assert.False(string.Equals(Environment.GetEnvironmentVariable("CI"), "true", StringComparison.OrdinalIgnoreCase), reason);
+            Assert.Skip(reason);
         }
 
         await TarFile.ExtractToDirectoryAsync(archive, partial, overwriteFiles: false);

@@ -55,6 +55,9 @@ internal sealed class MixedCluster : IAsyncDisposable
             ShortLived);
     }
 
+    /// <summary>Makes a stopped voter the only one at its next start.</summary>
+    public void RequestRecovery(string member) => File.WriteAllText(Path.Combine(_directory.PathOf(member), "recover"), "two sites lost");
+
     /// <summary>Sends an operator command through a member, and waits until it has succeeded.</summary>
     public Task ExecuteAsync(string member, OperatorCommand command) => SendAsync(member, $"execute {JsonSerializer.Serialize(command)}");
 

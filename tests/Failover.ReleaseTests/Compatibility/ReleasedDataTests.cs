@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.ReleaseTests.Compatibility;
 
-/// <summary>Whole members open the format 2 data directories that a release wrote (released.md describes the archives).</summary>
+/// <summary>Whole members open the data directories that a release wrote (released.md describes the archives).</summary>
 public sealed class ReleasedDataTests
 {
     private const string Election = "dispatcher";
@@ -18,16 +18,11 @@ public sealed class ReleasedDataTests
     [Theory]
     [InlineData("f416d8c", "n1", "n2", "n4")]
     [InlineData("f416d8c-recovered", "n1")]
+    [InlineData("cd2497b4", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
-        await using var cluster = CreateCluster();
-        var root = Path.GetDirectoryName(cluster.DataDirectory("n1"))!;
-        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Fixtures", $"released-{archive}.zip"), root, Token);
-        var stored = JsonSerializer.Deserialize(
-            await File.ReadAllTextAsync(Path.Combine(root, "status.json"), Token), FailoverJson.Default.ClusterStatus)!;
-
-        // The in-memory network assigns addresses in the order of first use, and the archives record them.
-        Array.ForEach(["n1", "n2", "n3", "n4"], name => cluster.Network.AddressOf(name));
+        await using var cluster = CreateCluster(_ => { });
+        var stored = await ExtractAsync(cluster, archive);
 
         await Task.WhenAll(voters.Select(name => cluster.Names.Contains(name) ? cluster.StartAsync(name) : cluster.JoinAsync(name)));
 
@@ -47,13 +42,42 @@ public sealed class ReleasedDataTests
         }
     }
 
+    [Fact]
+    public async Task Partitions_and_the_terms_of_removed_elections_continue_from_data_format_3()
+    {
+        await using var cluster = CreateCluster(failover => failover.AddElection("reports").AddPartitionedLeaderService<Idle>("shards", 6));
+        var stored = await ExtractAsync(cluster, "cd2497b4");
+
+        await cluster.StartAsync();
+
+        Assert.DoesNotContain(stored.Elections, election => election.Name == "reports");
+        Assert.Equal(3, (await cluster.WaitForLeaderAsync("reports")).Election("reports").Current.Term);
+        var partitions = stored.Elections.Where(election => election.Name.StartsWith("shards.", StringComparison.Ordinal)).ToArray();
+        Assert.Equal(6, partitions.Length);
+        await cluster.WaitUntilAsync(
+            () => partitions.All(before => cluster["n1"].Operations().Status.Elections.Any(
+                now => now.Name == before.Name && now.Term > before.Term && now.Leader is { Member: not "n2" })),
+            () => "not every partition has a new leader that is not drained");
+    }
+
+    /// <summary>Returns the status at the time when the archive was written.</summary>
+    private static async Task<ClusterStatus> ExtractAsync(TestCluster cluster, string archive)
+    {
+        // The in-memory network assigns addresses in the order of first use, and the archives record them.
+        Array.ForEach(["n1", "n2", "n3", "n4"], name => cluster.Network.AddressOf(name));
+        var root = Path.GetDirectoryName(cluster.DataDirectory("n1"))!;
+        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Fixtures", $"released-{archive}.zip"), root, Token);
+        return JsonSerializer.Deserialize(
+            await File.ReadAllTextAsync(Path.Combine(root, "status.json"), Token), FailoverJson.Default.ClusterStatus)!;
+    }
+
     /// <summary>The same settings as when the archives were written.</summary>
-    private static TestCluster CreateCluster()
+    private static TestCluster CreateCluster(Action<IFailoverBuilder> configure)
     {
         TestCluster? cluster = null;
         return cluster = new TestCluster(
             3,
-            failover => failover.AddElection(Election).AddElection("billing"),
+            failover => configure(failover.AddElection(Election).AddElection("billing")),
             options => (options.ClusterId, options.DataDirectory) = ("shop", cluster!.DataDirectory(options.Member!)));
     }
 
@@ -62,4 +86,10 @@ public sealed class ReleasedDataTests
 
     private static IEnumerable<(string, PromotionPolicy, OperatorNote?)> Settings(ClusterStatus status) =>
         status.Elections.Select(election => (election.Name, election.Policy, election.Pause?.By));
+
+    private sealed class Idle : LeaderService
+    {
+        protected override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
+            Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+    }
 }

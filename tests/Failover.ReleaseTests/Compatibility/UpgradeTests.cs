@@ -15,6 +15,9 @@ public sealed class UpgradeTests
     /// <summary>The first release that can form a cluster with later ones.</summary>
     internal const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
 
+    /// <summary>The latest release, and the first with data format 3.</summary>
+    private const string Latest = "cd2497b4cd0fc20fae328bff43daa93fb879e416";
+
     internal static readonly string CurrentBuild = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
 
     private static readonly OperatorNote Note = new("test", "members of two releases", "replaced by the member");
@@ -57,10 +60,62 @@ public sealed class UpgradeTests
     }
 
     [Fact]
-    public async Task Voters_and_a_non_voting_member_are_upgraded_and_downgraded_one_by_one()
+    public Task Voters_and_a_non_voting_member_are_upgraded_and_downgraded_one_by_one() => RollAsync(Latest, usesFormat3: false);
+
+    [OptInTheory(OptIn.Packages)]
+    [InlineData(Third, false)]
+    [InlineData(Latest, true)]
+    public Task So_are_those_of_an_earlier_release_or_in_data_format_3(string release, bool usesFormat3) => RollAsync(release, usesFormat3);
+
+    [Fact]
+    public Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards() => ChangeVotersAsync(Latest);
+
+    [MoreFact]
+    public Task The_voters_are_changed_alongside_an_earlier_release() => ChangeVotersAsync(Third);
+
+    [OptInFact(OptIn.Packages)]
+    public async Task A_voter_that_the_latest_release_removed_is_upgraded_after_a_recovery()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
-        var released = await ReleasedMember.BuildAsync(Third);
+        var released = await ReleasedMember.BuildAsync(Latest);
+        await using var cluster = new MixedCluster();
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            cluster.Start(member, released);
+        }
+
+        await cluster.ExecuteAsync("n3", new OperatorCommand.RemoveMember("n3", Note));
+        await Task.WhenAll(cluster.EndAsync("n1", crash: true), cluster.EndAsync("n2", crash: true));
+        cluster.RequestRecovery("n1");
+        cluster.Start("n1", CurrentBuild);
+        await cluster.WaitForLogAsync("n3", "The cluster was recovered;");
+        await RestartAsync(cluster, "n3", CurrentBuild);
+
+        // The release opens the recovered directory, and makes the current member a voter again.
+        await RestartAsync(cluster, "n1", released);
+        await cluster.ExecuteAsync("n1", new OperatorCommand.AddMember("n3", Note));
+        await RestartAsync(cluster, "n3", released);
+
+        AssertOneLeader(cluster.HeldTimes);
+    }
+
+    [OptInTheory(OptIn.Packages)]
+    [InlineData(First)]
+    [InlineData(Second)]
+    public async Task Incompatible_members_log_the_reason(string release)
+    {
+        var released = await ReleasedMember.BuildAsync(release);
+        await using var cluster = new MixedCluster();
+        cluster.Start("n1", released);
+        cluster.Start("n2", CurrentBuild);
+        await cluster.WaitForLogAsync("n1", "protocol version");
+        await cluster.WaitForLogAsync("n2", "docs/operations/upgrading.md");
+    }
+
+    private static async Task RollAsync(string release, bool usesFormat3)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
 
         // The non-voting member goes first both times, so each of its releases runs against voters of the other.
@@ -70,9 +125,15 @@ public sealed class UpgradeTests
             cluster.Start(member, released);
         }
 
-        await cluster.SendAsync("worker", $"load {EntriesForSnapshot}");
         foreach (var program in new[] { CurrentBuild, released })
         {
+            // Each release removes an election and takes a snapshot, which the other one then opens.
+            if (usesFormat3)
+            {
+                await RemoveElectionAsync(cluster, program);
+            }
+
+            await cluster.SendAsync("worker", $"load {EntriesForSnapshot}");
             foreach (var member in members)
             {
                 await RestartAsync(cluster, member, program);
@@ -80,15 +141,25 @@ public sealed class UpgradeTests
         }
 
         await ExerciseAsync(cluster, "worker");
+        var trails = await cluster.ReadAuditAsync();
         AssertOneLeader(cluster.HeldTimes);
-        AssertSameTrail(await cluster.ReadAuditAsync());
+        AssertSameTrail(trails);
+        Assert.Equal(usesFormat3 ? 1 : 0, trails["n1"].Count(record => record.Verb == "format-raised"));
     }
 
-    [Fact]
-    public async Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards()
+    /// <summary>Creates an election through a temporary member, and removes it again.</summary>
+    private static async Task RemoveElectionAsync(MixedCluster cluster, string program)
+    {
+        cluster.Start("reporter", program, "--ExtraElection=reports");
+        await cluster.SendAsync("reporter", "lead reports");
+        await cluster.EndAsync("reporter", crash: false);
+        await cluster.ExecuteAsync("worker", new OperatorCommand.RemoveElection("reports", Note));
+    }
+
+    private static async Task ChangeVotersAsync(string release)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
-        var released = await ReleasedMember.BuildAsync(Third);
+        var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)
         {
@@ -119,19 +190,6 @@ public sealed class UpgradeTests
 
         AssertOneLeader(cluster.HeldTimes);
         AssertSameTrail(await cluster.ReadAuditAsync());
-    }
-
-    [OptInTheory(OptIn.Packages)]
-    [InlineData(First)]
-    [InlineData(Second)]
-    public async Task Incompatible_members_log_the_reason(string release)
-    {
-        var released = await ReleasedMember.BuildAsync(release);
-        await using var cluster = new MixedCluster();
-        cluster.Start("n1", released);
-        cluster.Start("n2", CurrentBuild);
-        await cluster.WaitForLogAsync("n1", "protocol version");
-        await cluster.WaitForLogAsync("n2", "docs/operations/upgrading.md");
     }
 
     /// <summary>n2 crashes; the others stop gracefully.</summary>

@@ -10,6 +10,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     [InlineData("8f1816d7789b2b43ecd286801f0bebc4df6acedb")]
     [InlineData("79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20")]
     [InlineData("f416d8cf269f6973a771e8e2e3b73786d537a563")]
+    [InlineData("cd2497b4cd0fc20fae328bff43daa93fb879e416")]
     public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
