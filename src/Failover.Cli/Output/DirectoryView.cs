@@ -71,14 +71,26 @@ internal static class DirectoryView
             printer.Line("  recovered  ", $"terms continue from {found.TermFloor}");
         }
 
-        printer.Line(
-            "  format     ",
-            found.Format == 1 ? "1, readable by every release" : $"{Words.Number(found.Format)}, because the voters were changed");
+        printer.Line("  format     ", DescribeFormat(found));
         printer.Line("  size       ", $"{(found.Bytes / Mebibyte).ToString("0.0", System.Globalization.CultureInfo.InvariantCulture)} MiB");
     }
 
+    private static string DescribeFormat(DirectoryReport found) => found switch
+    {
+        { Condition: DirectoryCondition.InUse } => $"{found.Format} or later; stop the member to find out which",
+        { IsFormatExact: false } => $"{found.Format} or later; the log could not be read",
+        { Format: DataFormat.Initial } => "1, readable by every release",
+        { Format: DataFormat.WithVoterSet } => "2, because the voters were changed",
+        _ => $"{found.Format}, which limits downgrades (docs/operations/upgrading.md#releases)",
+    };
+
     private static void PrintNotices(Printer printer, DirectoryReport found)
     {
+        if (found.IsRemoved)
+        {
+            printer.Line("  This member was removed from the voter set, and starts as a non-voting member. Its log is no longer updated.");
+        }
+
         if (found.Recover is { } reason)
         {
             printer.Line(Piece.Warning(

@@ -25,7 +25,11 @@ internal abstract record CoordinatorOutput
 
     /// <summary>Probe some members of the next voter set at the addresses that it would record, and report a finding for each.</summary>
     public sealed record ProbeAddresses(long Id, ImmutableSortedDictionary<string, string> Addresses, ImmutableArray<string> Members)
-        : CoordinatorOutput;
+        : CoordinatorOutput
+    {
+        /// <summary>The member that becomes a voter, which must probe the others in turn, and the next voter set; or null.</summary>
+        public (string Member, IReadOnlyList<Elections.Voter> Voters)? Newcomer { get; init; }
+    }
 
     /// <summary>Keep an idle connection to a process at exactly this address, and report each time it closes (rule 6).</summary>
     public sealed record Watch(ProcessAddress Process) : CoordinatorOutput;

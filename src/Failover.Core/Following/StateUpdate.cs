@@ -54,6 +54,10 @@ internal sealed record StateUpdate
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? FormerVoters { get; init; }
 
+    /// <summary>The result of <see cref="StateQuery.Check"/>: a description of each failed probe. Null if there was no check.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? FailedProbes { get; init; }
+
     /// <summary>Whether the response contains no entries and no snapshot.</summary>
     [JsonIgnore]
     public bool IsEmpty => Snapshot is null && Entries.IsEmpty;

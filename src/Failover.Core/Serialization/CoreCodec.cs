@@ -27,7 +27,12 @@ internal static class CoreCodec
 
     public static byte[] Encode(StateUpdate update) => JsonSerializer.SerializeToUtf8Bytes(update, CoreJson.Default.StateUpdate);
 
-    public static StateQuery DecodeQuery(ReadOnlySpan<byte> bytes) => Read(bytes, CoreJson.Default.StateQuery);
+    public static StateQuery DecodeQuery(ReadOnlySpan<byte> bytes)
+    {
+        var query = Read(bytes, CoreJson.Default.StateQuery);
+        Complete<StateQuery, string>(query, [.. query.Check?.Members ?? []]);
+        return Complete<StateQuery, Voter>(query, [.. query.Check?.Voters ?? []]);
+    }
 
     public static StateUpdate DecodeUpdate(ReadOnlySpan<byte> bytes)
     {

@@ -63,8 +63,8 @@ public sealed class FailoverOptions
 
     /// <summary>
     /// The address (<c>host:port</c>) at which the voters reach a member that joins. <c>failover members add</c> verifies and records it.
-    /// Use a host name that stays the same when the host or pod is replaced. Changing it later does not move a voter. Default: this
-    /// member's entry in <see cref="Join"/>, a host name in <see cref="ListenAddress"/>, or else what the coordinator finds.
+    /// Use a host name that stays the same when the host or pod is replaced. Later, only a recovery records a change. Default:
+    /// this member's entry in <see cref="Join"/>, a host name in <see cref="ListenAddress"/>, or else what the coordinator finds.
     /// </summary>
     public string? ClusterAddress { get; set; }
 

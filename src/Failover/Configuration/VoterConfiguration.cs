@@ -74,16 +74,24 @@ internal sealed record VoterConfiguration
     public string? FindConfiguredAddress(string member) =>
         Configured.TryGetValue(member, out var address) ? EndPointText.Format(address) : null;
 
-    /// <summary>Switches to a later voter set. Configured addresses take precedence, unless an operator has moved the voter.</summary>
+    /// <summary>
+    /// Returns the addresses at which this process connects to these voters. Configured addresses take precedence, unless an operator has
+    /// moved the voter.
+    /// </summary>
+    public AddressMap AddressesOf(IReadOnlyList<Voter> voters) =>
+        Parse(voters.Select(voter => KeyValuePair.Create(voter.Name, voter.Address))).SetItems(Configured.Where(known =>
+            !UnknownAddress.Equals(known.Value) && voters.Any(voter => voter.Name == known.Key && !voter.IsAddressGiven)));
+
+    /// <summary>Switches to a later voter set. A removed voter without <c>Join</c> uses its configured members in that role.</summary>
     public VoterConfiguration Adopt(VoterList voters, bool hasVote)
     {
         var configured = Without(Configured, voter => UnknownAddress.Equals(voter.Value));
-        var members = Parse(voters.Voters.Select(voter => KeyValuePair.Create(voter.Name, voter.Address))).SetItems(
-            configured.Where(known => voters.Voters.Any(voter => voter.Name == known.Key && !voter.IsAddressGiven)));
+        var members = AddressesOf(voters.Voters);
         return WithHosts(HostsOf(members)) with
         {
             Generation = voters.Generation,
             HasVote = hasVote,
+            Join = hasVote || Join.Count > 0 ? Join : [.. configured.Values],
             Stored = voters,
             Members = members,
             Configured = configured,

@@ -53,6 +53,9 @@ internal static partial class ConsensusLogMessages
     [LoggerMessage(4032, LogLevel.Warning, "The cluster {Change}; this member now follows the history of member '{Member}'")]
     public static partial void HistorySwitched(this ILogger logger, string change, string member);
 
+    [LoggerMessage(4033, LogLevel.Information, "This member was removed in voter set {Generation}, and continues as a non-voting member")]
+    public static partial void StartsAsRemoved(this ILogger logger, long generation);
+
     [LoggerMessage(4025, LogLevel.Information,
         "The configured members are {Configured}, but operators have changed the voters to {Voters}. Use 'failover members' to change " +
         "the voters; the settings no longer determine them")]

@@ -30,6 +30,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private readonly ThrottledLoggerFactory _loggers;
     private readonly CertificateStore? _certificates;
     private readonly ClusterPort _port;
+    private readonly AddressProber _addresses;
     private readonly VoterParts? _voter;
     private readonly IReplicatedLog _log;
     private readonly CertificateCheck _trial;
@@ -79,6 +80,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             portEpochs,
             _timeProvider,
             Logger(LogCategories.ClusterPort));
+        _addresses = new AddressProber(_port, _network, _timeProvider);
         Driver = new MemberDriver(context, machine, _port, watchdog, lease, metrics, policies, Logger(LogCategories.MemberDriver));
         _voter = epochs is not null && machine.Recent is { } recent ? CreateVoterParts(epochs, machine, recent) : null;
         _log = _voter?.Log ?? (IReplicatedLog)CreateNonVoterLog(machine, state: null);
@@ -108,7 +110,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         // Start the loop first, because the log replays its entries into the inbox.
-        Driver.Start(_log, new AddressProber(_port, _network, _timeProvider).ProbeAsync);
+        Driver.Start(_log, _addresses.ProbeAsync);
         try
         {
             if (_voter is not null)
@@ -125,7 +127,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             {
                 _ = _voter.States.RunAsync(_port.AcceptedState);
                 _formerVoterProbes = _voter.FormerVoters.Start(Logger(LogCategories.MemberRuntime));
-                _metrics.LogSize = MeasureLog;
+                _metrics.LogSize = () => DiskSpace.Used(_settings.DataDirectory);
             }
         }
         catch
@@ -192,7 +194,11 @@ internal sealed class MemberRuntime : IAsyncDisposable
             CatchUp = new CatchUp(
                 _settings, _voters, options.Process, history, machine, _port.ConnectStateAsync, _timeProvider,
                 Logger(LogCategories.ReconfigurableLog)),
-            Recovery = new Recovery(recoveries, new PresenceProbe(_network, _timeProvider), _timeProvider),
+            Recovery = new Recovery(
+                recoveries,
+                new SurvivorAddress(_settings, recoveries, _addresses.IsOwnAsync),
+                new PresenceProbe(_network, _timeProvider),
+                _timeProvider),
             EndSession = Driver.EndSession,
             Abandoned = abandonment =>
             {
@@ -208,7 +214,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         return new VoterParts(
             log,
             disk,
-            new StateServer(recent, _feed, _voters, history, _timeProvider),
+            new StateServer(recent, _feed, _voters, history, _timeProvider) { FindUnreachable = _addresses.FindUnreachableAsync },
             new VoterLocator(_voters, _port, _network, _feed, _timeProvider, Logger(LogCategories.MemberRuntime)),
             new FormerVoterProbe(recoveries, _voters, _port.ConnectStateAsync, _timeProvider),
             _settings.Tls is null ? null : new FormerHostFile(_settings.DataDirectory, _voters),
@@ -276,19 +282,6 @@ internal sealed class MemberRuntime : IAsyncDisposable
             {
                 yield return KeyValuePair.Create<string, EndPoint>(member.Name, address);
             }
-        }
-    }
-
-    private long MeasureLog()
-    {
-        try
-        {
-            return new DirectoryInfo(_settings.DataDirectory).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
-        }
-        catch (IOException)
-        {
-            // A file was replaced during the enumeration. The next metrics collection sees the new one.
-            return 0;
         }
     }
 

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using Failover.Configuration;
 using Failover.Coordination;
+using Failover.Following;
+using Failover.Shared;
 using Failover.Transport;
 
 namespace Failover.Membership;
@@ -29,13 +31,79 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
         var findings = await Task.WhenAll(request.Members.Select(
             member => malformed.TryGetValue(member, out var finding) ? Task.FromResult(finding) : ProbeAsync(member, voters)))
                 .ConfigureAwait(false);
-        return request.Members.Zip(findings).ToDictionary(StringComparer.Ordinal);
+        var results = request.Members.Zip(findings).ToDictionary(StringComparer.Ordinal);
+        if (request.Newcomer is var (newcomer, next) && results[newcomer].Outcome == AddressOutcome.Responded)
+        {
+            var check = new ReachabilityCheck(next, request.Members.Remove(newcomer));
+            var response = await RequestCheckAsync(voters[newcomer], check).ConfigureAwait(false);
+            var failed = response?.FailedProbes ?? FindUnconfirmed(request, results, response);
+            results[newcomer] = results[newcomer] with
+            {
+                Unreachable = failed.Count == 0 ? null : string.Join(", ", failed.Select(text => PlainText.Masked(text ?? ""))),
+            };
+        }
+
+        return results;
     }
+
+    /// <summary>Runs a coordinator's check on this future voter, and describes each probe that fails. Does not throw.</summary>
+    public async Task<IReadOnlyList<string>> FindUnreachableAsync(ReachabilityCheck check)
+    {
+        var voters = port.Options.Voters.Value.AddressesOf(check.Voters);
+        var failed = await Task.WhenAll(voters.Keys.Intersect(check.Members).Select(async member =>
+            await ProbeAsync(member, voters).ConfigureAwait(false) is { Outcome: not AddressOutcome.Responded } finding
+                ? Describe(member, EndPointText.Format(voters[member]), finding)
+                : null)).ConfigureAwait(false);
+        return [.. failed.OfType<string>()];
+    }
+
+    /// <summary>Whether this process responds at an address. Does not throw.</summary>
+    public async Task<bool> IsOwnAsync(EndPoint address) =>
+        (await ProbeAsync(port.Options.Self, new Dictionary<string, EndPoint> { [port.Options.Self] = address }).ConfigureAwait(false))
+            .Process == port.Options.Process;
+
+    private static string Describe(string member, string address, AddressFinding finding) => $"{member} at {address} ({finding.Problem})";
 
     private static bool IsSame(EndPoint one, EndPoint other) =>
         string.Equals(EndPointText.Format(one), EndPointText.Format(other), StringComparison.OrdinalIgnoreCase);
 
-    private async Task<AddressFinding> ProbeAsync(string member, Dictionary<string, EndPoint> voters)
+    /// <summary>Returns the response of a future voter, or null if there is none.</summary>
+    private async Task<StateUpdate?> RequestCheckAsync(EndPoint address, ReachabilityCheck check)
+    {
+        // Its probes take up to one handshake timeout.
+        var timeout = 2 * port.Options.HandshakeTimeout;
+        using var deadline = new CancellationTokenSource(timeout, timeProvider);
+        try
+        {
+            var channel = await port.ConnectStateAsync(address, deadline.Token).ConfigureAwait(false);
+            var connection = new VoterConnection(channel, timeout, timeProvider) { Address = address, IsFreshJoinAddress = false };
+            await using var connectionDisposal = connection.ConfigureAwait(false);
+            await connection.RequestAsync(new StateQuery(Origin: null, Index: 0, PatienceMs: 1) { Check = check }, deadline.Token)
+                .ConfigureAwait(false);
+            return connection.Response;
+        }
+        catch (Exception)
+        {
+            // Whatever the cause, the command is waiting for a result.
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// For a future voter that has not run the check, as an earlier release does not: the voters that this member cannot reach. Behind NAT
+    /// that may include this member itself, so it is enough that the other's session uses the same address.
+    /// </summary>
+    private string[] FindUnconfirmed(
+        CoordinatorOutput.ProbeAddresses request, Dictionary<string, AddressFinding> findings, StateUpdate? response) =>
+    [
+        .. from member in request.Members
+           let address = request.Addresses[member]
+           where findings[member].Outcome != AddressOutcome.Responded
+           where member != port.Options.Self || response?.Voters.GetValueOrDefault(member) != address
+           select Describe(member, address, findings[member]),
+    ];
+
+    private async Task<AddressFinding> ProbeAsync(string member, IReadOnlyDictionary<string, EndPoint> voters)
     {
         using var deadline = new CancellationTokenSource(port.Options.HandshakeTimeout, timeProvider);
         var finding = await ConnectAsync(member, voters, deadline.Token).ConfigureAwait(false);
@@ -47,7 +115,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
             : finding;
     }
 
-    private async Task<AddressFinding> ConnectAsync(string member, Dictionary<string, EndPoint> voters, CancellationToken cancellationToken)
+    private async Task<AddressFinding> ConnectAsync(
+        string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken)
     {
         try
         {
@@ -77,7 +146,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     }
 
     /// <summary>Another voter whose address is the same, or resolves to the same IP address and port.</summary>
-    private async Task<string?> FindOwnerAsync(string member, Dictionary<string, EndPoint> voters, CancellationToken cancellationToken)
+    private async Task<string?> FindOwnerAsync(
+        string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken)
     {
         var wanted = await ResolveAsync(voters[member], cancellationToken).ConfigureAwait(false);
         foreach (var (other, address) in voters.Where(voter => voter.Key != member))

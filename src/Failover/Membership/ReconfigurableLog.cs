@@ -114,6 +114,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         {
             await RecoverAsync(request, cancellationToken).ConfigureAwait(false);
         }
+        else if (_store.FindRemoval(_voters.Value.Generation) is var (position, state))
+        {
+            ResumeAfterRemoval(position, state);
+        }
 
         if (_voters.Value.HasVote && _history.Abandonment is not null)
         {
@@ -175,7 +179,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Publishes a voter set, which is null for the configured one, and creates its log.</summary>
     private ActiveGroup Activate(ActiveConfiguration configuration, VoterList? voters)
     {
-        _voters.Update(current => voters is null ? current : current.Adopt(voters, configuration.HasVote));
+        _voters.Update(current => voters is null ? current : current.Adopt(voters, configuration.HasVote) with
+        {
+            Generation = configuration.Generation,
+        });
         var fence = new ConfigurationFence(_machine, configuration, EnqueueSwitch);
         return _active = new ActiveGroup(
             configuration.HasVote ? CreateVoterLog(SettingsOf(_voters.Value), fence) : CreateNonVoterLog(fence, _machine.State),
@@ -206,12 +213,47 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
         }
 
-        var (snapshot, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), before, cancellationToken)
+        _store.Lock();
+        var (snapshot, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), voters, cancellationToken)
             .ConfigureAwait(false);
+        _recoveries.AddFormerVoters(formerVoters);
         _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
-        _recoveries.Complete(formerVoters);
+        _recoveries.Complete();
         Activate(_active!.Configuration.Next(snapshot.Voters), snapshot.Voters);
         _logger.Recovered(snapshot.Index);
+    }
+
+    /// <summary>
+    /// Continues from the state that removed this member. With an empty state it could follow a member that is behind, find itself in
+    /// that member's voter set, and vote there a second time.
+    /// </summary>
+    private void ResumeAfterRemoval(LogPosition position, ReadOnlyMemory<byte> state)
+    {
+        _store.Lock();
+        _machine.Restore(position, state);
+        var voters = _machine.State.Voters!;
+        Activate(_active!.Configuration.Next(voters), voters);
+        _logger.StartsAsRemoved(voters.Generation);
+    }
+
+    /// <summary>
+    /// Returns the voter set without this member at the end of its closed log, or null. The removal is not recorded if the member ended
+    /// before it applied that entry, or ran an earlier release.
+    /// </summary>
+    private async Task<VoterList?> FindLoggedRemovalAsync(long generation)
+    {
+        try
+        {
+            var stored = await StoredState
+                .ReadCopyAsync(SettingsOf(_voters.Value), generation, _recoveries.CopyPath, _timeProvider, _stopping.Token)
+                .ConfigureAwait(false);
+            return stored.State.Voters is { } voters && !voters.Has(_settings.Self) ? voters : null;
+        }
+        catch (Exception error) when (error is DataDirectoryException or InvalidDataException)
+        {
+            // The member stops serving, which is always safe.
+            return null;
+        }
     }
 
     private void EnqueueSwitch(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
@@ -236,7 +278,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
     }
 
-    /// <summary>Stops a voter permanently, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
+    /// <summary>Stops a voter permanently, and leaves its data as it is. A removed or non-voting member follows the successor.</summary>
     private async Task AbandonAsync()
     {
         if (_active is { Configuration.HasVote: true } active && _history.Abandonment is { } abandonment)
@@ -247,6 +289,16 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             StopLeading(reason);
             _store.Lock();
             _recoveries.Abandon(abandonment);
+            if (await FindLoggedRemovalAsync(active.Configuration.Generation).ConfigureAwait(false) is { } voters)
+            {
+                // That entry may be uncommitted, so it is not applied. The successor's state replaces this history anyway.
+                var next = active.Configuration.Next(voters);
+                next.OnHistorySwitched();
+                _logger.StartsAsRemoved(voters.Generation);
+                await Activate(next, voters).Log.StartAsync(_stopping.Token).ConfigureAwait(false);
+                return;
+            }
+
             _logger.HistoryAbandoned(abandonment.ReportedBy);
             Abandoned?.Invoke(abandonment);
         }
@@ -279,10 +331,16 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         // The coordinator belonged to the previous voter set.
         _observer.OnCoordinatorChanged(null);
         var next = before.Configuration.Next(voters);
+        var position = new LogPosition(snapshot.Index, snapshot.RaftTerm);
         if (next.HasVote)
         {
             var previous = before.Configuration.IsOtherHistory ? VoterConfiguration.NoGeneration : before.Configuration.Generation;
-            _store.Begin(voters, previous, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
+            _recoveries.ForgetAbandonment();
+            _store.Begin(voters, previous, position, snapshot.State.Span);
+        }
+        else
+        {
+            _store.RecordRemoval(before.Configuration.Generation, position, snapshot.State.Span);
         }
 
         var active = Activate(next, voters);

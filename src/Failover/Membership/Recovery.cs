@@ -12,18 +12,27 @@ namespace Failover.Membership;
 /// <summary>
 /// Recovers from permanent quorum loss by making this member the only voter, with everything in its data directory, committed or not.
 /// </summary>
-internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimeProvider timeProvider)
+internal sealed class Recovery(RecoveryStore store, SurvivorAddress address, PresenceProbe probe, TimeProvider timeProvider)
 {
-    /// <summary>Returns the first state of the recovered history, and the addresses of the voters that it leaves behind.</summary>
-    /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
+    /// <summary>
+    /// Returns the first state of the recovered history, and the addresses of the voters that it leaves behind. It does not change the log,
+    /// with which the member continues if the recovery is rejected.
+    /// </summary>
+    /// <exception cref="DataDirectoryException">Another voter is alive, or the address or the directory is unusable.</exception>
     public async Task<(FinalSnapshot State, string[] FormerVoters)> PrepareAsync(
-        RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
+        RecoveryRequest request, ConsensusSettings consensus, VoterConfiguration voters, CancellationToken cancellationToken)
     {
-        var self = consensus.Self;
-        var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken)
+        var (self, generation) = (consensus.Self, voters.Generation);
+        var (state, _, raftTerm) = await StoredState.ReadCopyAsync(consensus, generation, store.CopyPath, timeProvider, cancellationToken)
             .ConfigureAwait(false);
+        var survivor = await address.FindAsync(voters, cancellationToken).ConfigureAwait(false);
+
+        // The survivor may have taken over the address of a lost voter.
         KeyValuePair<string, EndPoint>[] others =
-            [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
+        [
+            .. consensus.Members.Concat(FindProposed(state, generation))
+                .Where(voter => voter.Key != self && EndPointText.Format(voter.Value) != survivor.Address),
+        ];
         var alive = string.Join(", ", await probe.FindListeningAsync(others, cancellationToken).ConfigureAwait(false));
         if (alive.Length > 0 && !request.IsForced)
         {
@@ -36,7 +45,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
         var now = timeProvider.GetUtcNow();
         var floor = ChooseFloor(request, state, now);
         var by = new OperatorNote("recovery", FindReason(request), $"recovery-{Guid.NewGuid():N}", "file");
-        var next = new VoterList(state.Generation + 1, [new Voter(self, EndPointText.Format(consensus.Members[self]))], by);
+        var next = new VoterList(state.Generation + 1, [survivor], by);
         var recovered = VoterRules.Recover(
             state,
             next,

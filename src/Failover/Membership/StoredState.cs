@@ -18,8 +18,34 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
     /// </summary>
     public required ClusterState AtStart { get; init; }
 
+    /// <summary>Reads a closed log through a copy at the given path, and leaves the log as it is.</summary>
+    /// <inheritdoc cref="ReadAsync" path="/exception"/>
+    public static async Task<StoredState> ReadCopyAsync(
+        ConsensusSettings consensus, long generation, string target, TimeProvider timeProvider, CancellationToken cancellationToken)
+    {
+        var original = consensus.DataDirectory;
+        try
+        {
+            using var copy = DirectoryCopy.Of(new DirectoryFiles(original).FindStored(), target, cancellationToken);
+            try
+            {
+                var settings = consensus with { DataDirectory = copy.Path, PreviousDirectory = null };
+                return await ReadAsync(settings, generation, timeProvider, cancellationToken).ConfigureAwait(false);
+            }
+            catch (DataDirectoryException error)
+            {
+                throw copy.Attribute(error, original);
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw StorageErrors.Unusable(original, error);
+        }
+    }
+
     /// <summary>
-    /// Opens the log as the member would, and applies all its entries. A voter set after the given generation ends the log.
+    /// Opens the log as the member would, and applies all its entries. A voter set after the given generation ends the log. Only for a
+    /// copy, because it commits entries that the cluster may have discarded, and can store them in a snapshot.
     /// </summary>
     /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
     /// <exception cref="InvalidDataException">An entry is intact, but this version cannot apply it.</exception>

@@ -39,6 +39,12 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>A <see cref="Recover"/> request that the member has rejected.</summary>
     public string RejectedRecovery => Path.Combine(path, "recover.rejected");
 
+    /// <summary>The copy of the log that a recovery reads. It exists only during that read.</summary>
+    public string RecoveryCopy => Path.Combine(path, "recover.copy");
+
+    /// <summary>In the folder of a log: the first state of the voter set that continued without this member.</summary>
+    public string Removed => Path.Combine(path, "removed");
+
     /// <summary>The addresses of the voters that this member's recoveries have left behind.</summary>
     public string FormerVoters => Path.Combine(path, "former-voters");
 

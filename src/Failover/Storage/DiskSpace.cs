@@ -4,11 +4,30 @@ using System.Runtime.Versioning;
 
 namespace Failover.Storage;
 
-/// <summary>Reports free disk space.</summary>
+/// <summary>Reports free and used disk space.</summary>
 internal static partial class DiskSpace
 {
     /// <summary>The number of bytes that must remain free after a write.</summary>
     public const long MinFree = 16 * 1024 * 1024;
+
+    private static readonly EnumerationOptions AllReadable =
+        new() { RecurseSubdirectories = true, IgnoreInaccessible = true, AttributesToSkip = FileAttributes.None };
+
+    /// <summary>
+    /// Returns the size of the files in a directory, in bytes. It skips what it cannot read, such as a volume's <c>lost+found</c> or a file
+    /// that has just been replaced.
+    /// </summary>
+    public static long Used(string directory)
+    {
+        try
+        {
+            return new DirectoryInfo(directory).EnumerateFiles("*", AllReadable).Sum(file => file.Exists ? file.Length : 0);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return 0;
+        }
+    }
 
     /// <summary>Returns the number of bytes available to this process on the disk of an existing directory.</summary>
     /// <exception cref="IOException">The disk cannot be queried.</exception>

@@ -9,6 +9,10 @@ internal sealed class RecoveryStore(string path)
 {
     private readonly DirectoryFiles _files = new(path);
 
+    /// <inheritdoc cref="DirectoryFiles.RecoveryCopy"/>
+    /// <remarks>Not in the temporary directory, which a container may lack.</remarks>
+    public string CopyPath => _files.RecoveryCopy;
+
     /// <summary>Returns the operator's pending request, or null.</summary>
     /// <exception cref="DataDirectoryException">The file has an invalid option.</exception>
     public RecoveryRequest? FindRequest()
@@ -38,13 +42,17 @@ internal sealed class RecoveryStore(string path)
     }
 
     /// <summary>
+    /// Records the addresses of the voters that a recovery leaves behind. Call it before the voter set that lists them is replaced.
+    /// </summary>
+    public void AddFormerVoters(IEnumerable<string> addresses) =>
+        CheckedFile.Write(_files.FormerVoters, [.. ReadFormerVoters().Union(addresses)], ConsensusJson.Default.StringArray);
+
+    /// <summary>
     /// Completes a recovery whose log is on disk. The request is deleted last, so a crash before that repeats the recovery.
     /// </summary>
-    /// <param name="formerVoters">The addresses of the voters that were left behind.</param>
-    public void Complete(IEnumerable<string> formerVoters)
+    public void Complete()
     {
-        CheckedFile.Write(_files.FormerVoters, [.. ReadFormerVoters().Union(formerVoters)], ConsensusJson.Default.StringArray);
-        DurableFile.Delete(_files.Abandoned);
+        ForgetAbandonment();
         DurableFile.Delete(_files.RejectedRecovery);
         DurableFile.Delete(_files.Recover);
     }
@@ -65,4 +73,7 @@ internal sealed class RecoveryStore(string path)
 
     /// <summary>Records that a recovery has replaced the history in this directory. Nothing else in it changes.</summary>
     public void Abandon(Abandonment abandonment) => CheckedFile.Write(_files.Abandoned, abandonment, ConsensusJson.Default.Abandonment);
+
+    /// <summary>Deletes that record, because the directory continues with another history.</summary>
+    public void ForgetAbandonment() => DurableFile.Delete(_files.Abandoned);
 }

@@ -32,7 +32,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         try
         {
             var hasLaterSet = File.Exists(_files.Voters);
-            if (!Directory.Exists(path) || !(isJoining || hasLaterSet))
+            if (!Directory.Exists(path) || !(isJoining || hasLaterSet || File.Exists(_files.Removed)))
             {
                 return;
             }
@@ -122,6 +122,12 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.HardState) ? HardStateFile.Read(old.HardState)?.RaftTerm ?? 0 : 0);
         HardStateFile.Create(next.HardState, new HardState(raftTerm, Vote: null));
         var known = ReadRecord(old);
+        if (known is not null && known.Member != self)
+        {
+            // A member that ran alone without a name is recovered under its new one.
+            CheckedFile.Write(old.Record, known = known with { Member = self }, ConsensusJson.Default.MemberRecord);
+        }
+
         if (voters.Generation == previousGeneration + 1)
         {
             WritePeers(old, next, known?.Members ?? [], voters);
@@ -140,6 +146,27 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         Failpoints.Reach(Failpoint.NextListWritten);
         Retire(voters.Generation);
     }
+
+    /// <summary>
+    /// Records that a voter set has ended, and that the next one, which begins with the given state, does not include this member. The log
+    /// must be closed. It is kept, because it may be the last one to survive, and the record is deleted with it.
+    /// </summary>
+    /// <exception cref="IOException">The write failed.</exception>
+    public void RecordRemoval(long generation, LogPosition position, ReadOnlySpan<byte> state)
+    {
+        Lock();
+        DurableFile.Replace(FilesOf(generation).Removed, SnapshotFormat.Encode(position, state));
+    }
+
+    /// <summary>
+    /// Returns what <see cref="RecordRemoval"/> has stored, or null. A damaged record counts as missing, because the member can find its
+    /// removal again through its log or its peers.
+    /// </summary>
+    public (LogPosition Position, ReadOnlyMemory<byte> State)? FindRemoval(long generation) =>
+        FilesOf(generation).Removed is var file && File.Exists(file)
+        && SnapshotFormat.TryDecode(DurableFile.Read(file), out var position, out var state)
+            ? (position, state)
+            : null;
 
     public void Dispose() => _lock?.Dispose();
 
@@ -182,7 +209,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
             BusyFiles.Retry(() => Directory.Delete(folder, recursive: true));
         }
 
-        foreach (var file in (ReadOnlySpan<string>)[_files.Progress, _files.HardState, _files.Peers])
+        foreach (var file in (ReadOnlySpan<string>)[_files.Progress, _files.HardState, _files.Peers, _files.Removed])
         {
             BusyFiles.Retry(() => File.Delete(file));
         }

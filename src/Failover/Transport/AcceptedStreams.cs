@@ -57,8 +57,8 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
             _ => _sessions,
         };
         var endPoint = FindEndPoint(request, connection);
-        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, endPoint, request.VoterSetHash)
-            .ConfigureAwait(false);
+        var voterSetHash = request.JoinedPort is null ? request.VoterSetHash : 0;
+        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, endPoint, voterSetHash).ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
         {
             await channel.DisposeAsync().ConfigureAwait(false);

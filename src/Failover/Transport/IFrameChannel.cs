@@ -9,7 +9,7 @@ internal interface IFrameChannel : IAsyncDisposable
     /// <summary>The IP address and port at which a non-voting peer listens; null for a voter, or if the address is not usable.</summary>
     string? EndPoint => null;
 
-    /// <summary>The hash of the voter set that the peer used when it opened the channel.</summary>
+    /// <summary>The hash of the voter set that the peer used when it opened the channel; 0 for a non-voting peer.</summary>
     long VoterSetHash => 0;
 
     /// <summary>

@@ -13,7 +13,10 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortConnector co
     /// <summary>Returns the same socket error with an actionable message.</summary>
     public async Task<SocketException> ExplainAsync(SocketException error, EndPoint address, CancellationToken cancellationToken)
     {
-        var setting = options.ListenEndPoint is null ? $"Failover:Members:{options.Self}" : "Failover:ListenAddress";
+        var setting = options.ListenEndPoint is not null ? "Failover:ListenAddress"
+            : options.Voters.Value.FindConfiguredAddress(options.Self) is { } configured && configured != EndPointText.Format(address)
+                ? "recorded in its data directory; 'failover set-address' changes it"
+            : $"Failover:Members:{options.Self}";
         var reason = error.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>

@@ -29,6 +29,27 @@ public sealed class DirectoryTests : IDisposable
         Assert.Contains($"failover recover {First} --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("79e273c", "1, readable by every release")]
+    [InlineData("f416d8c", "2, because the voters were changed")]
+    [InlineData("cd2497b4", "3, which limits downgrades")]
+    public async Task The_data_format_is_reported_only_as_far_as_it_is_known(string release, string format)
+    {
+        var root = _root.PathOf(release);
+        await ZipFile.ExtractToDirectoryAsync(
+            Path.Combine(AppContext.BaseDirectory, "Fixtures", $"released-{release}.zip"), root, TestContext.Current.CancellationToken);
+        var (stopped, running, directory) = (new Tool(), new Tool(), Path.Combine(root, "n1"));
+
+        Assert.Equal(0, await stopped.RunAsync("doctor", directory));
+        using (Storage.DirectoryLock.Acquire(directory))
+        {
+            Assert.Equal(0, await running.RunAsync("doctor", directory));
+        }
+
+        Assert.Contains($"format     {format}", stopped.Out.Text, StringComparison.Ordinal);
+        Assert.Matches("format     [12] or later; stop the member", running.Out.Text);
+    }
+
     [Fact]
     public async Task The_most_up_to_date_directory_is_named()
     {

@@ -117,6 +117,16 @@ public sealed class VoterChangeTests
     }
 
     [Fact]
+    public void A_new_voter_must_reach_the_other_voters()
+    {
+        var coordinator = Coordinate();
+        Connect(coordinator, "x");
+        coordinator.Findings["x:1"] = Responding("x") with { Unreachable = "a at old:1 (timed out)" };
+
+        Assert.StartsWith("x cannot reach a at old:1 (timed out): if a voter has moved", Add(coordinator, "x:1"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_new_voter_must_respond_at_the_given_address()
     {
         var coordinator = Coordinate();

@@ -80,6 +80,15 @@ internal sealed class HistoryCluster : IAsyncDisposable
         }
     }
 
+    /// <summary>Repeats a command until it is rejected with the text.</summary>
+    public Task RejectAsync(string member, Func<OperatorNote, OperatorCommand> command, string reason) =>
+        Eventually.TrueAsync($"the command is not rejected with '{reason}'", async () =>
+        {
+            var result = await Members[member].ExecuteWithRetryAsync(command(NextNote()));
+            Assert.False(result.Done, result.Message);
+            return result.Message.Contains(reason, StringComparison.Ordinal);
+        });
+
     public ValueTask DisposeAsync() => Members.DisposeAsync();
 
     private OperatorNote NextNote() => new("ann", "as planned", $"change-{++_commands}", "test");

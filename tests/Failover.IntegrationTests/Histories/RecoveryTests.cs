@@ -1,4 +1,5 @@
 using Failover.Audit;
+using Failover.Storage;
 using static Failover.IntegrationTests.Histories.HistoryCluster;
 
 namespace Failover.IntegrationTests.Histories;
@@ -13,9 +14,11 @@ public sealed class RecoveryTests
         await cluster.StartAsync();
         await cluster.CrashAsync("n1", "n3");
         cluster.Members.Network.Pause("n2");
+        var before = DirectoryDigest.OfData(cluster.Members.DataDirectory("n1"));
 
         var rejected = await Assert.ThrowsAsync<DataDirectoryException>(() => cluster.RecoverAsync("n1"));
         Assert.Contains("accepts connections at the address of n2", rejected.Message, StringComparison.Ordinal);
+        Assert.Equal(before, DirectoryDigest.OfData(cluster.Members.DataDirectory("n1")));
         Assert.False(File.Exists(cluster.FileOf("n1", "recover")));
         Assert.Equal("fire", File.ReadAllText(cluster.FileOf("n1", "recover.rejected")));
 
@@ -71,6 +74,46 @@ public sealed class RecoveryTests
         await cluster.Members.JoinAsync("app");
         Assert.True(await cluster.LeadsAsync("app") > mistaken + 1_000);
         Assert.Contains("replaces the recovery with terms from 5000000000000000", FindRecovery(cluster, "n2").Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Watchers_see_no_earlier_term_after_a_second_recovery()
+    {
+        await using var cluster = new HistoryCluster(2, options => options.Witness = options.Member != "app");
+        await cluster.Members.StartAsync();
+        await cluster.Members.JoinAsync("app");
+        await cluster.LeadsAsync("app");
+        await cluster.CrashAsync("n1", "n2");
+        await cluster.RecoverAsync("n1");
+        var first = await cluster.LeadsAsync("app", afterTerm: 1_000_000);
+        await using var changes = cluster.Members["app"].Election(Election).WatchAsync(TestContext.Current.CancellationToken)
+            .GetAsyncEnumerator(TestContext.Current.CancellationToken);
+        await changes.MoveNextAsync();
+
+        await cluster.CrashAsync("n1");
+        await cluster.RecoverAsync("n2");
+        var second = await cluster.LeadsAsync("app", afterTerm: first + 1_000);
+
+        while (changes.Current.Term < second)
+        {
+            Assert.True(changes.Current.Term >= first, $"{changes.Current} follows term {first}");
+            await changes.MoveNextAsync();
+        }
+    }
+
+    [Fact]
+    public async Task The_former_voters_are_stored_before_the_voter_set_that_forgets_them()
+    {
+        await using var cluster = new HistoryCluster(2);
+        await cluster.StartAsync();
+        await cluster.CrashAsync("n1", "n2");
+
+        // Ends the recovery at the write of the voter set.
+        Directory.CreateDirectory(cluster.FileOf("n1", "voters.new"));
+        await Assert.ThrowsAnyAsync<Exception>(() => cluster.RecoverAsync("n1"));
+
+        Assert.Equal(
+            [$"{cluster.Members.Network.AddressOf("n2")}"], new RecoveryStore(cluster.Members.DataDirectory("n1")).ReadFormerVoters());
     }
 
     private static AuditRecord FindRecovery(HistoryCluster cluster, string member) =>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Failover.Configuration;
@@ -31,7 +30,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     {
         _root = await StoredFormatTests.ExtractAsync(commit);
         var expected = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_root, "expected.json"), Token))!;
-        var before = Digest(_root);
+        var before = DirectoryDigest.Of(_root);
 
         var found = await ExamineAsync(First);
 
@@ -42,7 +41,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
             found.Elections!.Select(election => $"{election.Name} {election.Term} {election.Leader?.Member}#{election.Leader?.Incarnation}"));
         Assert.True(found is { LastIndex: > 25, LastRaftTerm: > 0, Bytes: > 0, LastRecordAt: not null });
         Assert.True(found.RaftTerm >= found.LastRaftTerm);
-        Assert.Equal(before, Digest(_root));
+        Assert.Equal(before, DirectoryDigest.Of(_root));
     }
 
     [Fact]
@@ -50,7 +49,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     {
         _root = await StoredFormatTests.ExtractAsync("f416d8c");
         var stored = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_root, "status.json"), Token))!;
-        var before = Digest(_root);
+        var before = DirectoryDigest.Of(_root);
 
         var found = await ExamineAsync(First);
 
@@ -59,7 +58,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         Assert.Equal(
             stored["elections"]!.AsArray().Select(election => $"{election!["name"]} {election["term"]}"),
             found.Elections!.Select(election => $"{election.Name} {election.Term}"));
-        Assert.Equal(before, Digest(_root));
+        Assert.Equal(before, DirectoryDigest.Of(_root));
     }
 
     [Theory]
@@ -72,7 +71,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         DataDirectoryTests.Apply(damage, Path.Combine(First, file));
-        var before = Digest(_root);
+        var before = DirectoryDigest.Of(_root);
 
         var found = await ExamineAsync(First);
 
@@ -80,7 +79,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         Assert.StartsWith(Path.Combine(First, file.Split('/')[0]), found.File, StringComparison.Ordinal);
         Assert.Contains(found.File!, found.Problem, StringComparison.Ordinal);
         Assert.DoesNotContain("failover-doctor-", found.Problem, StringComparison.Ordinal);
-        Assert.Equal(before, Digest(_root));
+        Assert.Equal(before, DirectoryDigest.Of(_root));
     }
 
     [Fact]
@@ -203,13 +202,6 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         await cluster.StopAllAsync();
         return RecoveryOrder.Write(found, new RecoveryRequest("too late"));
     }
-
-    /// <summary>Every file with its contents.</summary>
-    private static string[] Digest(string root) =>
-    [
-        .. Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .Select(file => $"{file} {File.GetLastWriteTimeUtc(file):O} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))}"),
-    ];
 
     private static async Task ResumeBillingAsync(ConsensusSettings settings)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Failover.Elections;
 
 namespace Failover.Coordination.Operators;
 
@@ -9,13 +10,16 @@ internal sealed class AddressProbes(TermContext context)
 
     /// <summary>Returns the findings for a command by member, or null while the probes run. The first call starts them.</summary>
     public IReadOnlyDictionary<string, AddressFinding>? Find(
-        string key, ImmutableSortedDictionary<string, string> addresses, ImmutableArray<string> members)
+        string key,
+        ImmutableSortedDictionary<string, string> addresses,
+        ImmutableArray<string> members,
+        (string Member, IReadOnlyList<Voter> Voters)? newcomer)
     {
         var round = _rounds.Find(round =>
             round.Key == key && round.Request.Addresses.SequenceEqual(addresses) && round.Request.Members.SequenceEqual(members));
         if (round is null)
         {
-            round = new Round(key, new CoordinatorOutput.ProbeAddresses(context.NextId(), addresses, members));
+            round = new Round(key, new CoordinatorOutput.ProbeAddresses(context.NextId(), addresses, members) { Newcomer = newcomer });
             _rounds.Add(round);
             context.Output(round.Request);
         }

@@ -32,7 +32,7 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         {
             var addresses = voters.ToImmutableSortedDictionary(voter => voter.Name, AddressOf, StringComparer.Ordinal);
             ImmutableArray<string> members = [.. addresses.Keys.Where(name => name == subject || isConnected(name))];
-            if (probes.Find(command.By.Key, addresses, members) is not { } findings)
+            if (probes.Find(command.By.Key, addresses, members, AddsVoter(command) ? (subject!, voters) : null) is not { } findings)
             {
                 return (null, null);
             }
@@ -45,13 +45,23 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
                 continue;
             }
 
-            return FindUnreachable(state, addresses, findings) is { } unreachable
+            return (FindUnreachable(state, addresses, findings) ?? FindOutboundProblem(subject, findings)) is { } unreachable
                 ? (null, CommandTranslator.Refuse(command, OperatorOutcome.Conflict, unreachable, "member"))
                 : (voters, null);
         }
 
         return (null, CommandTranslator.Refuse(command, outcome, problem, "address"));
     }
+
+    private static bool AddsVoter(OperatorCommand command) =>
+        command is OperatorCommand.AddMember || (command is OperatorCommand.ReplaceMember replace && replace.Next != replace.Member);
+
+    /// <summary>As a non-voting member it may have used a <c>Join</c> address, but a voter uses only the recorded ones.</summary>
+    private static string? FindOutboundProblem(string? subject, IReadOnlyDictionary<string, AddressFinding> findings) =>
+        subject is not null && findings[subject].Unreachable is { } unreachable
+            ? $"{subject} cannot reach {unreachable}: if a voter has moved, record its address with 'failover members move NAME " +
+                $"HOST:PORT'; otherwise check the network and the settings of {subject}"
+            : null;
 
     private static bool Responds(ClusterState state, string member, AddressFinding finding) =>
         finding.Process is { } process && process == state.SessionOf(member)?.Process;
@@ -65,7 +75,7 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         AddressFinding finding,
         Func<string, bool> isConnected)
     {
-        var isNew = command is OperatorCommand.AddMember || (command is OperatorCommand.ReplaceMember replace && replace.Member != member);
+        var isNew = AddsVoter(command);
         return finding.Outcome switch
         {
             AddressOutcome.Malformed or AddressOutcome.Taken or AddressOutcome.WrongCertificate =>

@@ -12,6 +12,9 @@ internal sealed class StateServer(
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
 
+    /// <summary>Runs a coordinator's check, and describes each probe that fails.</summary>
+    public required Func<ReachabilityCheck, Task<IReadOnlyList<string>>> FindUnreachable { get; init; }
+
     /// <summary>Serves incoming channels until the port closes.</summary>
     public async Task RunAsync(ChannelReader<IFrameChannel> channels)
     {
@@ -33,7 +36,10 @@ internal sealed class StateServer(
             {
                 if (frame.Length > StateFrames.NextChunk.Length)
                 {
-                    sent = await WaitForUpdateAsync(CoreCodec.DecodeQuery(frame.Span), sent).ConfigureAwait(false);
+                    var query = CoreCodec.DecodeQuery(frame.Span);
+                    sent = query.Check is { } check && IsVoter(channel)
+                        ? new StateUpdate { FailedProbes = await FindUnreachable(check).ConfigureAwait(false) }
+                        : await WaitForUpdateAsync(query, sent).ConfigureAwait(false);
                     rest = CoreCodec.Encode(sent);
                 }
 
@@ -50,6 +56,9 @@ internal sealed class StateServer(
 
         await channel.DisposeAsync().ConfigureAwait(false);
     }
+
+    /// <summary>Only a peer that had to present a voter's certificate may direct this member to connect somewhere.</summary>
+    private bool IsVoter(IFrameChannel channel) => channel.VoterSetHash != 0 && voters.Value.Members.ContainsKey(channel.Remote.Member);
 
     /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>
     private async Task<StateUpdate> WaitForUpdateAsync(StateQuery query, StateUpdate? sent)

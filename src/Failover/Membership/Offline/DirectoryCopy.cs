@@ -7,24 +7,33 @@ namespace Failover.Membership;
 /// </summary>
 internal sealed class DirectoryCopy : IDisposable
 {
-    private DirectoryCopy() => Write(() => Path = Directory.CreateTempSubdirectory("failover-doctor-").FullName);
+    private readonly bool _isInTemporaryDirectory;
 
-    /// <summary>Where the copy is. Only this user can read it.</summary>
+    private DirectoryCopy(string? target)
+    {
+        _isInTemporaryDirectory = target is null;
+        Write(() => Path = (target is null ? Directory.CreateTempSubdirectory("failover-doctor-") : CreateEmpty(target)).FullName);
+    }
+
+    /// <summary>Where the copy is.</summary>
     public string Path { get; private set; } = "";
 
-    /// <summary>Copies the files and directories recursively.</summary>
-    /// <exception cref="IOException">One of them cannot be read.</exception>
+    /// <summary>
+    /// Copies the files and directories recursively: to the target, which is emptied first, or else to a temporary directory that only this
+    /// user can read.
+    /// </summary>
+    /// <exception cref="IOException">One of them cannot be read, or the target cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not read one of them.</exception>
     /// <exception cref="ExaminationException">The temporary directory is missing, read-only or full, or has no file locks.</exception>
-    public static DirectoryCopy Of(IEnumerable<string> stored, CancellationToken cancellationToken)
+    public static DirectoryCopy Of(IEnumerable<string> stored, string? target, CancellationToken cancellationToken)
     {
-        var copy = new DirectoryCopy();
+        var copy = new DirectoryCopy(target);
         try
         {
             copy.CheckLocks();
             foreach (var path in stored)
             {
-                Copy(path, System.IO.Path.Combine(copy.Path, System.IO.Path.GetFileName(path)), cancellationToken);
+                copy.Copy(path, System.IO.Path.Combine(copy.Path, System.IO.Path.GetFileName(path)), cancellationToken);
             }
 
             return copy;
@@ -38,7 +47,24 @@ internal sealed class DirectoryCopy : IDisposable
 
     public void Dispose() => Directory.Delete(Path, recursive: true);
 
-    private static void Copy(string from, string to, CancellationToken cancellationToken)
+    /// <summary>Returns an error of the copy as it applies to the original.</summary>
+    public DataDirectoryException Attribute(DataDirectoryException error, string original) => new(
+        original,
+        error.FilePath.Replace(Path, original, StringComparison.Ordinal),
+        error.Message.Replace(Path, original, StringComparison.Ordinal),
+        error.InnerException);
+
+    private static DirectoryInfo CreateEmpty(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            Directory.Delete(path, recursive: true);
+        }
+
+        return Directory.CreateDirectory(path);
+    }
+
+    private void Copy(string from, string to, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         if (!Directory.Exists(from))
@@ -56,13 +82,13 @@ internal sealed class DirectoryCopy : IDisposable
         }
     }
 
-    private static void Write(Action write)
+    private void Write(Action write)
     {
         try
         {
             write();
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (_isInTemporaryDirectory && error is IOException or UnauthorizedAccessException)
         {
             throw ExaminationException.OfTemporaryDirectory(error.Message, error);
         }
@@ -74,7 +100,7 @@ internal sealed class DirectoryCopy : IDisposable
         {
             Write(() => DirectoryLock.Acquire(Path).Dispose());
         }
-        catch (DataDirectoryException error)
+        catch (DataDirectoryException error) when (_isInTemporaryDirectory)
         {
             throw ExclusiveFile.LockingProblem is { } advice
                 ? new ExaminationException($"without file locks a running member cannot be detected. {advice}", error)

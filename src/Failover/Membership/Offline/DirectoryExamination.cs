@@ -101,7 +101,7 @@ internal static class DirectoryExamination
             return report with { Condition = DirectoryCondition.InUse };
         }
 
-        using var copy = DirectoryCopy.Of(stored, cancellationToken);
+        using var copy = DirectoryCopy.Of(stored, target: null, cancellationToken);
         if (DirectoryLock.FindHolder(files.Root) is { } holder)
         {
             // The member started during the copy, so the copy may be inconsistent.
@@ -122,11 +122,12 @@ internal static class DirectoryExamination
             // A snapshot that matches its checksum is not damaged.
             var isTooNew = error.InnerException is InvalidDataException
                 && error.FilePath.EndsWith(SnapshotStore.Extension, StringComparison.Ordinal);
+            var original = copy.Attribute(error, files.Root);
             return report with
             {
                 Condition = isTooNew ? DirectoryCondition.TooNew : DirectoryCondition.Unfit,
-                File = error.FilePath.Replace(copy.Path, files.Root, StringComparison.Ordinal),
-                Problem = error.Message.Replace(copy.Path, files.Root, StringComparison.Ordinal),
+                File = original.FilePath,
+                Problem = original.Message,
             };
         }
     }
@@ -143,12 +144,13 @@ internal static class DirectoryExamination
         {
             Cluster = record?.ClusterId,
             Member = record?.Member,
-            Format = File.Exists(files.Voters) ? 2 : 1,
+            Format = File.Exists(files.Voters) ? DataFormat.WithVoterSet : DataFormat.Initial,
             List = voters?.Generation ?? VoterList.First,
             Voters = record?.Members ?? [],
             RaftTerm = Math.Max(record?.RaftTerm ?? 0, hardState?.RaftTerm ?? 0),
             LastIndex = progress?.LastIndex ?? 0,
             Newest = record?.Epochs[^1],
+            IsRemoved = File.Exists(current.Removed),
             IsAbandoned = File.Exists(files.Abandoned),
             IsRejoining = report.IsRejoining || File.Exists(current.Rejoin),
         };
@@ -175,6 +177,8 @@ internal static class DirectoryExamination
         return report with
         {
             Condition = DirectoryCondition.Usable,
+            Format = Math.Max(report.Format, state.Format),
+            IsFormatExact = true,
             List = stored.AtStart.Generation,
             Voters = [.. stored.AtStart.VotersOr(report.Voters)],
             ProposedVoters = state.Generation > stored.AtStart.Generation ? [.. state.VotersOr([])] : null,
@@ -189,7 +193,5 @@ internal static class DirectoryExamination
         };
     }
 
-    private static long Measure(string path) => File.Exists(path)
-        ? new FileInfo(path).Length
-        : new DirectoryInfo(path).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
+    private static long Measure(string path) => File.Exists(path) ? new FileInfo(path).Length : DiskSpace.Used(path);
 }

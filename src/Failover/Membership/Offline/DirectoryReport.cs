@@ -32,8 +32,11 @@ internal sealed record DirectoryReport
     /// <summary>The member that it belongs to.</summary>
     public string? Member { get; init; }
 
-    /// <summary>The storage format (docs/design/storage.md): 1, or 2 after a membership change; 0 if nothing is stored.</summary>
+    /// <summary>The data format (docs/design/storage.md); 0 if nothing is stored.</summary>
     public int Format { get; init; }
+
+    /// <summary>Whether the log was read. Otherwise <see cref="Format"/> is a lower bound, because only the log shows format 3.</summary>
+    public bool IsFormatExact { get; init; }
 
     /// <summary>The generation of the current voter set; 1 is the configured one.</summary>
     public long List { get; init; }
@@ -68,6 +71,9 @@ internal sealed record DirectoryReport
 
     /// <summary>The lowest term since the latest recovery; 0 if there was none.</summary>
     public long TermFloor { get; init; }
+
+    /// <summary>Whether the member has found that it was removed from the voter set, and so starts as a non-voting member.</summary>
+    public bool IsRemoved { get; init; }
 
     /// <summary>Whether the member has found that a recovery replaced its history, and so no longer serves.</summary>
     public bool IsAbandoned { get; init; }
