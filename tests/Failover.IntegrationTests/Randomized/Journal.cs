@@ -14,6 +14,9 @@ internal sealed class Journal(int seed)
 
     public int Seed => seed;
 
+    /// <summary>The names of the operator procedures that have run.</summary>
+    public ConcurrentQueue<string> Procedures { get; } = new();
+
     public bool HasFindings => !_findings.IsEmpty;
 
     private string LogPath => Path.Combine(AppContext.BaseDirectory, "TestResults", $"random-seed-{seed}.log");

@@ -19,23 +19,29 @@ internal sealed class Procedures(RandomCluster cluster, FaultInjector faults, Ra
         }
     }
 
-    public Task RunOneAsync()
+    public async Task RunOneAsync()
     {
         var voters = cluster.Voters;
         var first = random.Next(voters.Count);
         var (voter, another) = (voters[first], voters[(first + 1) % voters.Count]);
+        (string Name, Func<Task> Run)[] procedures =
+        [
+            // The first member is special if the cluster grew from it: its settings list only itself.
+            ("replaced disk", () => ReplaceDiskAsync(voters[0])),
+            ("reinitialization", ReinitializeAsync),
+            ("recovery alongside paused voters", () => RecoverAlongsideLiveVotersAsync(voter, voters)),
+            ("two recoveries", () => RecoverAsync([voter, another], returning: [])),
+            ("recovery with returning voters", () => RecoverAsync([voter], returning: [.. voters.Where(name => name != voter)])),
+            ("recovery", () => RecoverAsync([voter], returning: [])),
+            ("rejected recovery with uncommitted entries", () => RecoverDeposedCoordinatorAsync(cluster.Coordinator ?? voter)),
+            ("recovery at another address", () => RecoverElsewhereAsync(voter)),
+            ("restart of a removed voter after a recovery", () => RestartRemovedVoterAsync(another, survivor: voter)),
+        ];
 
         // Consecutive seeds and rounds take the procedures in turn, so that a short run covers all of them.
-        return ((uint)(journal.Seed + (3 * _runs++)) % 6) switch
-        {
-            // The first member is special if the cluster grew from it: its settings list only itself.
-            0 => ReplaceDiskAsync(voters[0]),
-            1 => ReinitializeAsync(),
-            2 => RecoverAlongsideLiveVotersAsync(voter, voters),
-            3 => RecoverAsync([voter, another], returning: []),
-            4 => RecoverAsync([voter], returning: [.. voters.Where(name => name != voter)]),
-            _ => RecoverAsync([voter], returning: []),
-        };
+        var (name, run) = procedures[(uint)(journal.Seed + (4 * _runs++)) % procedures.Length];
+        await run();
+        journal.Procedures.Enqueue(name);
     }
 
     private async Task ReplaceDiskAsync(string voter)
@@ -63,13 +69,65 @@ internal sealed class Procedures(RandomCluster cluster, FaultInjector faults, Ra
         journal.Step($"try to recover {survivor} while the other voters are paused");
         await cluster.CrashAsync(survivor);
         voters.Where(name => name != survivor).ToList().ForEach(cluster.Network.Pause);
+        await ExpectRejectionAsync(survivor);
+    }
+
+    /// <summary>The same mistake, on a member whose last entries the others have replaced.</summary>
+    private async Task RecoverDeposedCoordinatorAsync(string coordinator)
+    {
+        journal.Step($"isolate {coordinator} with an uncommitted entry, crash it, and try to recover it");
+        cluster.Network.BlackHole(coordinator);
+        var command = cluster.ExecuteAsync(
+            cluster.Find(coordinator)!, new OperatorCommand.HandOverLeadership(RandomCluster.Elections[0], null, cluster.NextNote()));
+        await Task.Delay(random.Milliseconds(50, 300), TimeProvider.System);
+        await cluster.CrashAsync(coordinator);
+        await command;
+        cluster.Network.Heal();
+        await ExpectRejectionAsync(coordinator);
+    }
+
+    private async Task ExpectRejectionAsync(string survivor)
+    {
+        var before = DirectoryDigest.OfData(cluster.DataDirectory(survivor));
         if (await StartRecoveryAsync(survivor, mayStop: true))
         {
             journal.Report("recovery is rejected while another voter is alive", $"{survivor} recovered");
             await RejoinAsync(survivor);
         }
+        else if (DirectoryDigest.OfData(cluster.DataDirectory(survivor)).Except(before).ToArray() is [_, ..] changed)
+        {
+            journal.Report("a rejected recovery changes nothing", string.Join('\n', changed));
+        }
+    }
 
-        File.Delete(RecoveryFile(survivor));
+    private async Task RecoverElsewhereAsync(string survivor)
+    {
+        journal.Step($"crash all servers and recover {survivor} at another address");
+        await CrashServersAsync();
+        cluster.Move(survivor);
+        await StartRecoveryAsync(survivor, mayStop: false);
+        await RejoinAsync(survivor);
+
+        // A wrong address shows only when a second voter depends on it.
+        await cluster.StartMissingAsync();
+        await GrowAsync();
+    }
+
+    private async Task RestartRemovedVoterAsync(string removed, string survivor)
+    {
+        journal.Step($"remove {removed} and keep it running, recover {survivor}, and restart {removed}");
+        await ExecuteAsync(new OperatorCommand.RemoveMember(removed, cluster.NextNote()));
+        await Eventually.TrueAsync(() => cluster.Find(removed)!.State.Voters?.Contains(removed) == false);
+        await CrashServersAsync(except: removed);
+        await StartRecoveryAsync(survivor, mayStop: false);
+        await Task.Delay(random.Milliseconds(0, 2_000), TimeProvider.System);
+        await cluster.CrashAsync(removed);
+        if (random.Next(2) == 0)
+        {
+            cluster.SwitchToJoin(removed);
+        }
+
+        await RejoinAsync(survivor, removed);
     }
 
     /// <param name="survivors">Recovered one after another; each but the last is then lost as well.</param>
@@ -109,14 +167,14 @@ internal sealed class Procedures(RandomCluster cluster, FaultInjector faults, Ra
 
     private async Task<bool> StartRecoveryAsync(string survivor, bool mayStop)
     {
-        await File.WriteAllTextAsync(RecoveryFile(survivor), "randomized test");
+        await File.WriteAllTextAsync(Path.Combine(cluster.DataDirectory(survivor), "recover"), "randomized test");
         return await cluster.StartAsync(survivor, mayStop);
     }
 
-    private async Task RejoinAsync(string survivor)
+    private async Task RejoinAsync(params string[] kept)
     {
-        journal.Step($"wipe all servers but {survivor} and let them join");
-        foreach (var name in RandomCluster.Servers.Where(name => name != survivor))
+        journal.Step($"wipe all servers but {string.Join(" and ", kept)} and let them join");
+        foreach (var name in RandomCluster.Servers.Except(kept))
         {
             await cluster.CrashAsync(name);
             cluster.Wipe(name);
@@ -124,15 +182,13 @@ internal sealed class Procedures(RandomCluster cluster, FaultInjector faults, Ra
         }
     }
 
-    private async Task CrashServersAsync()
+    private async Task CrashServersAsync(string? except = null)
     {
-        foreach (var name in RandomCluster.Servers)
+        foreach (var name in RandomCluster.Servers.Where(name => name != except))
         {
             await cluster.CrashAsync(name);
         }
     }
-
-    private string RecoveryFile(string name) => Path.Combine(cluster.DataDirectory(name), "recover");
 
     /// <summary>Retries as an operator would: with the same key while the outcome is open, and with a new one after a rejection.</summary>
     private async Task<bool> ExecuteAsync(OperatorCommand command)

@@ -1,3 +1,4 @@
+using System.Net;
 using Failover.Testing;
 
 namespace Failover.IntegrationTests.Randomized;
@@ -12,6 +13,9 @@ internal sealed class RandomCluster : IAsyncDisposable
 
     /// <summary>The members that are configured with <c>Members</c>. All others use <c>Join</c>.</summary>
     private readonly HashSet<string> _bootstrapping;
+
+    /// <summary>The addresses of the members that have moved.</summary>
+    private readonly Dictionary<string, IPEndPoint> _moved = [];
     private int _commands;
 
     public RandomCluster(int initialVoters, Journal journal, SafetyChecker safety)
@@ -112,6 +116,9 @@ internal sealed class RandomCluster : IAsyncDisposable
     /// <summary>Configures a member with <c>Join</c> from its next start on.</summary>
     public void SwitchToJoin(string name) => _bootstrapping.Remove(name);
 
+    /// <summary>Gives a member another port, in its own settings and in those of the others, from their next start on.</summary>
+    public void Move(string name) => _moved[name] = new IPEndPoint(AddressOf(name).Address, AddressOf(name).Port + 1);
+
     public void RestoreInitialSettings() => _bootstrapping.UnionWith(_cluster.Names);
 
     public OperatorNote NextNote() => new("operator", "randomized test", $"command-{++_commands}", "test");
@@ -141,19 +148,31 @@ internal sealed class RandomCluster : IAsyncDisposable
         await end(name);
     }
 
+    private IPEndPoint AddressOf(string name) => _moved.GetValueOrDefault(name) ?? (IPEndPoint)Network.AddressOf(name);
+
     private void Configure(FailoverOptions options)
     {
         var name = options.Member!;
         options.OperationTimeout = TimeSpan.FromSeconds(3);
         options.Quarantine.AfterResignation = TimeSpan.FromSeconds(1);
+        foreach (var voter in _moved.Keys.Where(options.Members.ContainsKey))
+        {
+            options.Members[voter] = AddressOf(voter).ToString();
+        }
+
+        if (_moved.TryGetValue(name, out var moved))
+        {
+            options.ListenAddress = options.ClusterAddress = moved.ToString();
+        }
+
         if (!_bootstrapping.Contains(name))
         {
-            options.ListenAddress = Network.AddressOf(name).ToString();
+            options.ListenAddress = AddressOf(name).ToString();
             options.Members.Clear();
             options.Join.Clear();
             foreach (var server in Servers.Where(server => server != name))
             {
-                options.Join.Add(Network.AddressOf(server).ToString()!);
+                options.Join.Add(AddressOf(server).ToString());
             }
         }
     }

@@ -49,6 +49,11 @@ public sealed class RandomizedTests(ITestOutputHelper output)
         var failed = journals.Where(journal => journal.HasFindings).OrderBy(journal => journal.Seed).ToArray();
         var summary = $"{failed.Length} of {journals.Count} scenarios failed, starting at seed {firstSeed}.";
         output.WriteLine(summary);
+        foreach (var (procedure, runs) in journals.SelectMany(journal => journal.Procedures).CountBy(name => name))
+        {
+            output.WriteLine($"{procedure}: {runs}");
+        }
+
         Assert.True(
             failed.Length == 0,
             $"{summary} To repeat one, set {SeedVariable} to its seed.\n\n"

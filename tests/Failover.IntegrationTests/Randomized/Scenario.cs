@@ -6,7 +6,7 @@ internal static class Scenario
     private const int Rounds = 2;
     private const int StepsPerRound = 24;
 
-    /// <summary>Five sizes and six procedures, both taken in turn: 30 consecutive seeds cover every combination.</summary>
+    /// <summary>Five sizes and nine procedures, both taken in turn: 45 consecutive seeds cover every combination.</summary>
     private static readonly int[] InitialVoters = [3, 1, 3, 5, 1];
 
     /// <summary>Turns a start, stop or command that hangs into a finding.</summary>
