@@ -41,7 +41,7 @@ public sealed class DirectoryTests : IDisposable
         var (stopped, running, directory) = (new Tool(), new Tool(), Path.Combine(root, "n1"));
 
         Assert.Equal(0, await stopped.RunAsync("doctor", directory));
-        using (Storage.DirectoryLock.Acquire(directory))
+        await using (File.Open(Path.Combine(directory, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None))
         {
             Assert.Equal(0, await running.RunAsync("doctor", directory));
         }

@@ -13,7 +13,7 @@ public sealed class DiskSpaceTests
     [UnsupportedOSPlatform("windows")]
     public void An_unreadable_folder_does_not_hide_the_size_of_the_other_files()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX permissions");
+        Requires.Unix("POSIX permissions");
         using var directory = new TempDirectory();
         File.WriteAllBytes(directory.PathOf("member"), new byte[20]);
         File.WriteAllBytes(Path.Combine(Directory.CreateDirectory(directory.PathOf("raft")).FullName, "0"), new byte[100]);
