@@ -213,12 +213,15 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
         }
 
-        _store.Lock();
+        await DiskThreads.RunAsync(_store.Lock).ConfigureAwait(false);
         var (snapshot, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), voters, cancellationToken)
             .ConfigureAwait(false);
-        _recoveries.AddFormerVoters(formerVoters);
-        _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
-        _recoveries.Complete();
+        await DiskThreads.RunAsync(() =>
+        {
+            _recoveries.AddFormerVoters(formerVoters);
+            _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
+            _recoveries.Complete();
+        }).ConfigureAwait(false);
         Activate(_active!.Configuration.Next(snapshot.Voters), snapshot.Voters);
         _logger.Recovered(snapshot.Index);
     }
@@ -287,8 +290,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             StopLeading(reason);
             await active.Log.DisposeAsync().ConfigureAwait(false);
             StopLeading(reason);
-            _store.Lock();
-            _recoveries.Abandon(abandonment);
+            await DiskThreads.RunAsync(_store.Lock).ConfigureAwait(false);
+            await DiskThreads.RunAsync(() => _recoveries.Abandon(abandonment)).ConfigureAwait(false);
             if (await FindLoggedRemovalAsync(active.Configuration.Generation).ConfigureAwait(false) is { } voters)
             {
                 // That entry may be uncommitted, so it is not applied. The successor's state replaces this history anyway.
@@ -335,12 +338,13 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         if (next.HasVote)
         {
             var previous = before.Configuration.IsOtherHistory ? VoterConfiguration.NoGeneration : before.Configuration.Generation;
-            _recoveries.ForgetAbandonment();
-            _store.Begin(voters, previous, position, snapshot.State.Span);
+            await DiskThreads.RunAsync(_recoveries.ForgetAbandonment).ConfigureAwait(false);
+            await DiskThreads.RunAsync(() => _store.Begin(voters, previous, position, snapshot.State.Span)).ConfigureAwait(false);
         }
         else
         {
-            _store.RecordRemoval(before.Configuration.Generation, position, snapshot.State.Span);
+            await DiskThreads.RunAsync(() => _store.RecordRemoval(before.Configuration.Generation, position, snapshot.State.Span))
+                .ConfigureAwait(false);
         }
 
         var active = Activate(next, voters);
