@@ -60,8 +60,8 @@ internal static class ElectionSnapshots
     }
 
     /// <summary>
-    /// Returns what to publish instead of a snapshot, or null for nothing. A recovered state may be older than what watchers have seen. They
-    /// then see a vacancy in their last term, until the first leader of the recovered cluster.
+    /// Returns what to publish instead of a snapshot, or null for nothing. A recovered state may be older than what watchers have seen.
+    /// They then see a vacancy in their last term, until the first leader of the recovered cluster.
     /// </summary>
     public static ElectionSnapshot? WithoutRollback(ElectionSnapshot snapshot, ElectionSnapshot published, ClusterState state)
     {

@@ -31,8 +31,8 @@ internal sealed class SurvivorAddress(ClusterSettings settings, RecoveryStore st
                 ?? (isGiven ? null : configured)
                 ?? throw store.Reject(
                     $"This member does not respond at its recorded address, {EndPointText.Format(recorded)}, so new voters could not " +
-                    $"reach it. If it has moved, run 'failover set-address DIRECTORY {settings.Self}=HOST:PORT'. If the address is right, " +
-                    "as it can be behind NAT, set Failover:ClusterAddress to it. Then run 'failover recover' again.");
+                    $"reach it. If it has moved, run 'failover set-address DIRECTORY {settings.Self}=HOST:PORT'. If the address is " +
+                    "right, as it can be behind NAT, set Failover:ClusterAddress to it. Then run 'failover recover' again.");
 
         // Other members may still have the previous address in their settings, and only a given address overrides that.
         return new Voter(settings.Self, EndPointText.Format(address)) { IsAddressGiven = isGiven || !address.Equals(recorded) };
