@@ -5,8 +5,7 @@ using Microsoft.Extensions.Hosting;
 
 if (args is ["echo"])
 {
-    await EchoHost.RunAsync();
-    return 0;
+    return await EchoHost.RunAsync();
 }
 
 if (args is ["worker", .. var rest])
