@@ -17,6 +17,9 @@ internal sealed class StateMachineAdapter(
     int entriesPerSnapshot,
     Action<Exception> fail) : IStateMachine
 {
+    /// <summary>Entries that change many elections are large, so the log is also compacted by size.</summary>
+    private const long MinBytesPerSnapshot = 8 << 20;
+
     private readonly TaskCompletionSource _verified = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Held while the state machine is called, because a snapshot may be replaced while entries are applied.</summary>
@@ -25,6 +28,7 @@ internal sealed class StateMachineAdapter(
     private volatile StoredSnapshot? _snapshot;
     private Task _saving = Task.CompletedTask;
     private long _snapshotRequestedAt;
+    private long _bytesUntilSnapshot = MinBytesPerSnapshot;
     private LogPosition _applied;
     private bool _hasFailed;
 
@@ -39,6 +43,7 @@ internal sealed class StateMachineAdapter(
             var position = snapshot.Position;
             machine.Restore(position, state);
             (_snapshot, _applied, _snapshotRequestedAt) = (new StoredSnapshot(snapshot), position, position.Index);
+            _bytesUntilSnapshot = BytesUntilNext(state);
         }
     }
 
@@ -111,6 +116,9 @@ internal sealed class StateMachineAdapter(
         return _snapshot != unreadable;
     }
 
+    /// <summary>Grows with the state, so that snapshots never write more than the entries between them.</summary>
+    private static long BytesUntilNext(ReadOnlyMemory<byte> state) => Math.Max(MinBytesPerSnapshot, state.Length);
+
     private void Apply(LogEntry entry)
     {
         var position = new LogPosition(entry.Index, entry.Term);
@@ -126,7 +134,8 @@ internal sealed class StateMachineAdapter(
         _applied = position;
         Failpoints.Reach(Failpoint.Applied);
         (entry.Context as PendingProposal)?.OnApplied(position);
-        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot)
+        _bytesUntilSnapshot -= payload.Length;
+        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot || _bytesUntilSnapshot <= 0)
         {
             TryBeginSnapshot();
         }
@@ -137,8 +146,8 @@ internal sealed class StateMachineAdapter(
         if (_saving.IsCompleted && !machine.IsOver)
         {
             var (position, state) = (_applied, machine.CreateSnapshot());
-            _snapshotRequestedAt = position.Index;
             _saving = DiskThreads.RunAsync(() => Save(position, state));
+            (_snapshotRequestedAt, _bytesUntilSnapshot) = (position.Index, BytesUntilNext(state));
         }
     }
 
