@@ -34,10 +34,12 @@ public static class LeaderRoutingExtensions
         return AddHandler(builder, election, null, configure);
     }
 
-    /// <summary>Sends every request to the leader of the partition that its key belongs to, and waits while there is none.</summary>
+    /// <summary>
+    /// Sends every request to the leader of its key, in a partition set or an election group, and waits while there is none.
+    /// </summary>
     /// <remarks>Retries and cancellation work as they do for a single election.</remarks>
     /// <param name="builder">The builder returned by <c>AddHttpClient</c>.</param>
-    /// <param name="partitionSet">The name of the partition set. This host need not run its service.</param>
+    /// <param name="partitionSet">The name of the partition set or election group. This host need not run its service.</param>
     /// <param name="partitionKey">Returns a request's key, for example from its path, a header or its options.</param>
     /// <param name="configure">Changes the timeouts.</param>
     /// <returns>The same builder.</returns>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -16,6 +17,7 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
     private readonly IFailoverCluster? _cluster = services.GetService<IFailoverCluster>();
     private readonly IFailoverOperations? _operations = services.GetService<IFailoverOperations>();
     private volatile Dictionary<string, ElectionStatus> _elections = [];
+    private volatile HashSet<string> _groups = [];
     private bool _watchesStatus;
 
     public TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
@@ -25,11 +27,11 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
     /// <inheritdoc cref="IFailoverOperations.Outage"/>
     public string? Outage => _operations?.Outage;
 
-    /// <summary>Returns the tracker of an election, or of the partition with the key; null if the set does not exist yet.</summary>
+    /// <summary>Returns the tracker of an election, or of the key's election in a set or group; null if that does not exist yet.</summary>
     public LeaderTracker? Find(string name, string? key) => (_cluster?.FindPartitionSet(name), key) switch
     {
         (null, null) => Track(name),
-        (null, _) => _cluster is null ? throw NotAMember(name) : null,
+        (null, _) => _cluster is null ? throw NotAMember(name) : FindInGroup(name, key),
         (_, null) => throw new InvalidOperationException(
             $"'{name}' is a partition set, so each request needs a key. Call RouteToLeader(\"{name}\", request => key)."),
         var (set, _) => Track(set.GetPartition(key).Election),
@@ -38,7 +40,8 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
     /// <summary>Explains why no leader is known.</summary>
     public string DescribeVacancy(string name, LeaderView? view) =>
         Outage is { } outage ? $"the leader is unknown: {outage}"
-        : view is null ? $"the cluster has no partition set '{name}'; check the name, and that a member runs its service"
+        : view is null ? $"the cluster has no partition set '{name}', and no election for this key in a group of that name; " +
+            "check the name, and that a member runs the set's service or has joined the key"
         : view.Term == 0 ? "the election has never had a leader; check its name, its candidates and its promotion policy"
         : "the election has no leader";
 
@@ -47,6 +50,19 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
     private static InvalidOperationException NotAMember(string name) =>
         new($"RouteToLeader(\"{name}\") requires this host to be a member of the cluster. Call AddFailover.");
+
+    private LeaderTracker? FindInGroup(string group, string key)
+    {
+        lock (_gate)
+        {
+            WatchStatus(group);
+
+            // The name may be that of a partition set that does not exist yet, which accepts keys that a group would reject.
+            return _groups.Contains(group) && new ElectionKey(group, key).Election is var election && _elections.ContainsKey(election)
+                ? Track(election)
+                : null;
+        }
+    }
 
     private LeaderTracker Track(string election)
     {
@@ -63,13 +79,20 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
     private LeaderTracker CreateTracker(string name)
     {
-        if (FindRegistered(name) is { } election)
+        // An election of a group is never watched directly, because this host may leave it.
+        if (NameSyntax.GroupOf(name) is null && FindRegistered(name) is { } election)
         {
             var tracker = new LeaderTracker(() => election.Current, GraceOf, Time);
             Start(() => tracker.WatchAsync(election, _disposed.Token));
             return tracker;
         }
 
+        WatchStatus(name);
+        return new LeaderTracker(() => ReadStatus(name), GraceOf, Time);
+    }
+
+    private void WatchStatus(string name)
+    {
         if (!_watchesStatus)
         {
             var operations = _operations ?? throw NotAMember(name);
@@ -83,8 +106,6 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
                 }
             });
         }
-
-        return new LeaderTracker(() => ReadStatus(name), GraceOf, Time);
     }
 
     private ILeaderElection? FindRegistered(string name)
@@ -114,9 +135,14 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
         _elections = status.Elections
             .DistinctBy(election => election.Name, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(election => election.Name, StringComparer.OrdinalIgnoreCase);
-        foreach (var (_, tracker) in _trackers)
+        _groups = status.Elections.Select(election => election.Group).OfType<string>().ToHashSet(StringComparer.OrdinalIgnoreCase);
+        foreach (var (name, tracker) in _trackers)
         {
             tracker.Refresh();
+            if (NameSyntax.GroupOf(name) is not null && !_elections.ContainsKey(name))
+            {
+                _trackers.TryRemove(name, out _);
+            }
         }
     }
 

@@ -30,7 +30,7 @@ internal sealed class CommandHandler(ManagementApi api)
         catch (ProblemException rejection)
         {
             var name = (string)context.Request.RouteValues[RequestValues.Name]!;
-            var election = !command.IsAboutMember && NameSyntax.IsValid(name) ? name : null;
+            var election = !command.IsAboutMember && NameSyntax.IsValidElection(name) ? name : null;
             await _rejections.RecordAsync(context, caller, command.Verb, election, rejection.Problem);
             throw;
         }

@@ -11,7 +11,7 @@ internal sealed record ElectionRow
 
     public required string Name { get; init; }
 
-    [Description("The partition set that the election belongs to, or null.")]
+    [Description("The partition set or group (NAME~*) that the election belongs to, or null.")]
     public required string? Set { get; init; }
 
     public required ElectionCondition Condition { get; init; }
@@ -44,7 +44,7 @@ internal sealed record ElectionRow
     public static ElectionRow Of(ElectionStatus election, bool isOutage) => new()
     {
         Name = election.Name,
-        Set = election.Partition?.Set,
+        Set = ElectionSets.NameOf(election),
         Condition = ConditionOf(election, isOutage),
         Term = election.Term,
         Leader = election.Leader?.Member,

@@ -1,13 +1,15 @@
+using Failover.Shared;
+
 namespace Failover.AspNetCore.Overviews;
 
-/// <summary>Filters and sorts the elections, and folds each partition set into one row.</summary>
+/// <summary>Filters and sorts the elections, and folds each partition set and election group into one row.</summary>
 internal static class ElectionTable
 {
     /// <summary>Returns the matching entries of all pages, worst first. The partitions of an expanded set follow it.</summary>
     public static IReadOnlyList<Entry> Of(ClusterStatus status, OverviewQuery query)
     {
         var isOutage = status.Outage is not null;
-        var sets = status.Elections.Where(election => election.Partition is not null).ToLookup(election => election.Partition!.Set);
+        var sets = status.Elections.ToLookup(ElectionSets.NameOf);
 
         // A group takes the position of its first, and therefore worst, election.
         return
@@ -35,7 +37,7 @@ internal static class ElectionTable
         }
     }
 
-    private static string GroupOf(ElectionStatus election) => election.Partition?.Set ?? election.Name;
+    private static string GroupOf(ElectionStatus election) => ElectionSets.NameOf(election) ?? election.Name;
 
     /// <summary>An election or a set. Only the entries of the requested page are converted to rows.</summary>
     public sealed record Entry(ElectionStatus? Election, SetRow? Set)

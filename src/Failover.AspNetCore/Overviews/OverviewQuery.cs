@@ -21,7 +21,7 @@ internal sealed record OverviewQuery
         new("member", false, "Selects the elections that this member leads or, during a vacancy, led last or is proposed for."),
         new("offset", true, "The number of rows to skip. Default: 0."),
         new("limit", true, $"The maximum number of rows, from 1 to {MaxRows}. Default: {DefaultRows}."),
-        new("expand", false, $"Up to {MaxNames} comma-separated partition sets whose partitions are listed."),
+        new("expand", false, $"Up to {MaxNames} comma-separated partition sets, or groups as NAME~*, whose elections are listed."),
         new("details", false, $"Up to {MaxNames} comma-separated elections whose complete status is included."),
     ];
 
@@ -86,7 +86,7 @@ internal sealed record OverviewQuery
     private static HashSet<string> ReadNames(HttpRequest request, string field)
     {
         var names = request.Query[field].ToString().Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        Array.ForEach(names, name => NameRule.Check(field, name));
+        Array.ForEach(names, name => NameRule.CheckAny(field, name.EndsWith("~*", StringComparison.Ordinal) ? name[..^2] : name));
         return names.Length <= MaxNames ? [.. names] : throw Reject(field, $"must list at most {MaxNames} names");
     }
 

@@ -1,10 +1,12 @@
 using System.ComponentModel;
+using Failover.Shared;
 
 namespace Failover.AspNetCore.Overviews;
 
-/// <summary>A partition set as one row.</summary>
+/// <summary>A partition set or an election group as one row.</summary>
 internal sealed record SetRow
 {
+    [Description("The name of a partition set, or NAME~* for an election group.")]
     public required string Name { get; init; }
 
     [Description("The condition of the worst partition.")]
@@ -21,10 +23,10 @@ internal sealed record SetRow
 
     public static SetRow Of(IReadOnlyList<ElectionStatus> partitions, bool isOutage, bool isExpanded) => new()
     {
-        Name = partitions[0].Partition!.Set,
+        Name = ElectionSets.NameOf(partitions[0])!,
         Condition = partitions.Min(partition => ElectionRow.ConditionOf(partition, isOutage)),
         Totals = ElectionTotals.Of(partitions, isOutage),
-        Leaders = isOutage ? new Dictionary<string, int>() : PartitionSetStatus.Summarize(partitions)[0].Leaders,
+        Leaders = isOutage ? new Dictionary<string, int>() : ElectionSets.Summarize(partitions).Leaders,
         IsExpanded = isExpanded,
     };
 }

@@ -40,7 +40,7 @@ internal sealed class LeaderRoutes(ManagementApi api)
     private Task IsLeaderAsync(HttpContext context)
     {
         var name = RequestValues.ReadName(context);
-        if (IsRegistered(name) && api.Election(name).IsLeader)
+        if (FindLocal(name) is { IsLeader: true })
         {
             context.Response.ContentLength = 0;
             return Task.CompletedTask;
@@ -58,11 +58,12 @@ internal sealed class LeaderRoutes(ManagementApi api)
             : ResponseWriter.ProblemAsync(context, Unavailable(name, $"'{name}' has no leader"));
     }
 
-    private bool IsRegistered(string name) => api.Elections.Names.Contains(name);
+    /// <summary>A test double may replace a registered election. An election of a group has none, and may be left at any moment.</summary>
+    private ILeaderElection? FindLocal(string name) => api.Elections.Names.Contains(name) ? api.Election(name) : api.Elections.Find(name);
 
     private CurrentLeader? FindLeader(HttpContext context, string name)
     {
-        var local = IsRegistered(name) ? api.Election(name) : null;
+        var local = FindLocal(name);
         if ((local is null ? api.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
         {
             throw new ProblemException(Unavailable(name, Problems.DescribeUnknownLeader(name)));

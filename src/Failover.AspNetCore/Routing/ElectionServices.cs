@@ -1,3 +1,4 @@
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Routing;
@@ -10,14 +11,13 @@ internal static class ElectionServices
     /// none.
     /// </summary>
     public static ILeaderElection GetElection(this IServiceProvider services, string name) =>
-        services.GetKeyedService<ILeaderElection>(name) ?? services.GetRequiredService<ILeaderElectionFactory>().Get(name);
+        (NameSyntax.GroupOf(name) is null ? services.GetKeyedService<ILeaderElection>(name) : null)
+        ?? services.GetRequiredService<ILeaderElectionFactory>().Get(name);
 
     /// <summary>Why the leader that an election reports may be out of date, or null. A test's substitute is never out of date.</summary>
     public static string? GetOutage(this IServiceProvider services, ILeaderElection election) =>
         services.GetService<IFailoverOperations>()?.Outage is { } outage
-        && services.GetService<ILeaderElectionFactory>() is { } factory
-        && factory.Names.Contains(election.Name)
-        && factory.Get(election.Name) == election
+        && services.GetService<ILeaderElectionFactory>()?.Find(election.Name) == election
             ? outage
             : null;
 }

@@ -7,6 +7,9 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>Validates election, member and policy names.</summary>
 internal static class NameRule
 {
+    /// <summary>Rejects a name that no election and no member can have.</summary>
+    public static void CheckAny(string field, string name) => Check(field, NameSyntax.IsValidElection(name) ? null : name);
+
     /// <summary>Rejects an invalid name.</summary>
     public static void Check(string field, string? name)
     {

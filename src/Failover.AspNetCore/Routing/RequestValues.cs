@@ -15,7 +15,7 @@ internal static class RequestValues
     public static string ReadName(HttpContext context)
     {
         var name = (string)context.GetRouteValue(Name)!;
-        NameRule.Check(Name, name);
+        NameRule.CheckAny(Name, name);
         return name;
     }
 
@@ -55,7 +55,7 @@ internal static class RequestValues
             return null;
         }
 
-        NameRule.Check(field, values is [{ } name] ? name : "");
+        NameRule.CheckAny(field, values is [{ } name] ? name : "");
         return values;
     }
 

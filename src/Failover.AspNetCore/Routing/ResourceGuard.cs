@@ -20,7 +20,7 @@ internal sealed class ResourceGuard(ManagementApi api)
         if (caller.Elections == ElectionAccess.Everything
             || route.AccessLevel == AccessLevel.Open
             || context.GetRouteValue(RequestValues.Name) is not string name
-            || !NameSyntax.IsValid(name))
+            || !NameSyntax.IsValidElection(name))
         {
             return;
         }

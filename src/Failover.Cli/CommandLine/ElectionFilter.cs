@@ -16,7 +16,7 @@ internal sealed class ElectionFilter
 
     private readonly Option<string[]> _names = new("--name")
     {
-        Description = "Only these elections or partition sets. Repeatable or comma-separated; * and ? are wildcards.",
+        Description = "Only these elections, partition sets or groups. Repeatable or comma-separated; * and ? are wildcards.",
         HelpName = "pattern",
     };
 
@@ -78,7 +78,7 @@ internal sealed class ElectionFilter
                 throw NotFound($"No election matches '{unmatched}'.", cause.Describe());
             }
 
-            string[] names = [.. status.Elections.Select(election => election.Partition?.Set ?? election.Name).Distinct()];
+            string[] names = [.. status.Elections.Select(item => item.Partition?.Set ?? item.Group ?? item.Name).Distinct()];
             throw NotFound(
                 $"No election matches '{unmatched}'.",
                 Spelling.Suggest(unmatched, names, "election"),
@@ -100,7 +100,7 @@ internal sealed class ElectionFilter
 
     private static bool Matches(string pattern, ElectionStatus election) =>
         FileSystemName.MatchesSimpleExpression(pattern, election.Name)
-        || (election.Partition is { } partition && FileSystemName.MatchesSimpleExpression(pattern, partition.Set));
+        || ((election.Partition?.Set ?? election.Group) is { } set && FileSystemName.MatchesSimpleExpression(pattern, set));
 
     private static string? LastLeader(ElectionStatus election) =>
         election.Leader?.Member ?? (election.History is [.., var last] ? last.Leader.Member : null);

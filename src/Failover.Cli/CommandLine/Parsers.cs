@@ -130,7 +130,7 @@ internal static class Parsers
         argument.CustomParser = result => result.Tokens is [var token, ..] ? token.Value.Trim() : "";
         argument.Validators.Add(result =>
         {
-            if (result.Tokens.Count > 0 && !NameSyntax.IsValid(result.Tokens[0].Value.Trim()))
+            if (result.Tokens.Count > 0 && !IsName(name, result.Tokens[0].Value.Trim()))
             {
                 result.AddError(
                     $"<{name}>: '{result.Tokens[0].Value}' is not a valid name; use 1 to 100 letters, digits, '-', '_' or '.', " +
@@ -183,11 +183,14 @@ internal static class Parsers
         option.CustomParser = result => result.Tokens[0].Value.Trim();
         option.Validators.Add(result =>
         {
-            if (result.Tokens.Count > 0 && !NameSyntax.IsValid(result.Tokens[0].Value.Trim()))
+            if (result.Tokens.Count > 0 && !IsName(name, result.Tokens[0].Value.Trim()))
             {
                 result.AddError($"{name}: '{result.Tokens[0].Value}' is not a valid name; use 1 to 100 letters, digits, '-', '_' or '.'.");
             }
         });
         return option;
     }
+
+    private static bool IsName(string parameter, string value) =>
+        parameter.TrimStart('-') == "election" ? NameSyntax.IsValidElection(value) : NameSyntax.IsValid(value);
 }

@@ -11,14 +11,14 @@ internal static class ElectionGrid
     public static int PrintWorstFirst(
         Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOutage, bool groupsSets, int maxRows)
     {
-        var rows = elections.GroupBy(election => groupsSets ? election.Partition?.Set ?? election.Name : election.Name)
+        var rows = elections.GroupBy(election => groupsSets ? ElectionSets.NameOf(election) ?? election.Name : election.Name)
             .Select(group => (Name: group.Key, Elections: group.ToArray()))
             .OrderBy(row => row.Elections.Min(Rank))
-            .ThenBy(row => !groupsSets || row.Elections[0].Partition is null)
+            .ThenBy(row => !groupsSets || ElectionSets.NameOf(row.Elections[0]) is null)
             .ThenBy(row => row.Elections[0].Partition?.Set ?? row.Name, StringComparer.Ordinal)
             .ThenBy(row => row.Elections[0].Partition?.Index)
             .ToArray();
-        Print(printer, rows.Take(maxRows).Select(row => groupsSets && row.Elections[0].Partition is not null
+        Print(printer, rows.Take(maxRows).Select(row => groupsSets && ElectionSets.NameOf(row.Elections[0]) is not null
             ? RowOfSet(row.Elections, clock)
             : RowOf(row.Elections[0], clock, isOutage)));
         return rows.Skip(maxRows).Sum(row => row.Elections.Length);
@@ -69,12 +69,12 @@ internal static class ElectionGrid
 
     private static Piece[] RowOfSet(ElectionStatus[] partitions, TimeProvider clock)
     {
-        var set = PartitionSetStatus.Summarize(partitions)[0];
+        var set = ElectionSets.Summarize(partitions);
         var isKnown = partitions[0].Outage is null;
         var leaders = string.Join(", ", set.Leaders.Select(leader => $"{leader.Key} {Words.Number(leader.Value)}"));
         return
         [
-            Piece.Strong($"{set.Name}.*"),
+            Piece.Strong(partitions[0].Partition is null ? set.Name : $"{set.Name}.*"),
             isKnown
                 ? new Piece($"{Words.Number(set.Led)} of {Words.Number(set.Count)} led", set.Led == set.Count ? Tone.Good : Tone.Bad)
                 : Piece.Warning("unknown"),

@@ -11,7 +11,7 @@ internal static class StatusView
     private static readonly TimeSpan AssumedLifetime = TimeSpan.FromDays(300);
 
     /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
-    /// <remarks>If no filter has selected elections, each partition set is one row.</remarks>
+    /// <remarks>If no filter has selected elections, each partition set and election group is one row.</remarks>
     public static void Print(
         Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected = null, bool showsAll = false)
     {
@@ -123,9 +123,11 @@ internal static class StatusView
             printer.Line(Piece.Quiet($"… and {CountText.Of(omitted, "more election")}. Use --state, --member, --name or --all."));
         }
 
-        if (groupsSets && elections.Select(election => election.Partition).FirstOrDefault(partition => partition is not null) is { } first)
+        if (groupsSets && elections.FirstOrDefault(election => ElectionSets.NameOf(election) is not null) is { } first)
         {
-            printer.Line("Expand a partition set: ", Piece.Command($"failover status --name {ShellWords.Quote(first.Set)}"));
+            printer.Line(
+                first.Group is null ? "Expand a partition set: " : "Expand an election group: ",
+                Piece.Command($"failover status --name {ShellWords.Quote(ElectionSets.NameOf(first)!)}"));
         }
     }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Failover;
 
 /// <summary>An immutable view of an election, as of the log entries that this member has applied. It may already be out of date.</summary>
@@ -8,6 +10,10 @@ public sealed record ElectionSnapshot
 {
     /// <summary>The name of the election.</summary>
     public required string Election { get; init; }
+
+    /// <summary>The group and the key of the election, or null if it belongs to no group.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ElectionKey? Key { get; init; }
 
     /// <summary>
     /// The term of the current leader, which may be another member, or of the last leader during a vacancy; 0 before the first leader. To

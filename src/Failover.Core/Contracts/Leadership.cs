@@ -10,6 +10,9 @@ public abstract class Leadership
     /// <summary>The name of the election.</summary>
     public abstract string Election { get; }
 
+    /// <summary>The group and the key of the election, or null if it belongs to no group.</summary>
+    public virtual ElectionKey? Key => null;
+
     /// <summary>The fencing token. It is at least 1, greater than every earlier term of this election, and never reused.</summary>
     public abstract long Term { get; }
 

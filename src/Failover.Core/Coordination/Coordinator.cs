@@ -106,6 +106,11 @@ internal sealed class Coordinator
             HandleEvent(term, change);
         }
 
+        if (events.OfType<ClusterEvent.Retired>().Select(retired => retired.Election).ToArray() is [_, ..] elections)
+        {
+            term.Forget(elections);
+        }
+
         foreach (var link in _links.All)
         {
             term.Explainer.RespondToWaiting(link);
@@ -330,6 +335,7 @@ internal sealed class Coordinator
         term.Admission.Open(plan);
         term.Leases.Record(plan);
         term.Admission.Record(plan);
+        term.Groups.Record(plan);
         term.Reports.Record(plan);
         term.Partitions.Record(plan);
         term.Releases.Record(plan);
@@ -358,7 +364,7 @@ internal sealed class Coordinator
         term.Scan.Begin(state);
         foreach (var election in term.Scan.InRoundRobinOrder(term.Worklist.Of(state)))
         {
-            if (!term.Scan.IsDue(election) || term.Reports.DelaysVacancy(election))
+            if (!term.Scan.IsDue(election) || term.Reports.DelaysVacancy(election) || term.Groups.DelaysVacancy(election))
             {
                 continue;
             }
@@ -371,7 +377,11 @@ internal sealed class Coordinator
 
             var planned = plan.Count;
             term.Deadlines.Visit(plan, election.Name);
-            if (election.IsVacant)
+            if (GroupRules.IsObsolete(plan.State.Elections[election.Name]))
+            {
+                plan.Add(new Command.Retire(election.Name));
+            }
+            else if (election.IsVacant)
             {
                 term.Vacancies.Fill(plan, plan.State.Elections[election.Name]);
             }

@@ -20,6 +20,7 @@ internal sealed class CoordinatorTerm
         Names = new NameIndex(context);
         Rejections = new RegistrationRejections(context);
         Reports = new MemberReports(context, Names, Rejections);
+        Groups = new GroupCandidacies(context, Reports, Rejections, Candidates);
         Balancer = new Balancer(context, Candidates);
         Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);
         Policies = new PolicySettings(context, Reports, Partitions, Candidates);
@@ -54,6 +55,8 @@ internal sealed class CoordinatorTerm
     public RegistrationRejections Rejections { get; }
 
     public MemberReports Reports { get; }
+
+    public GroupCandidacies Groups { get; }
 
     public Balancer Balancer { get; }
 

@@ -1,5 +1,6 @@
 using Failover.Coordination.Members;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination;
 
@@ -9,7 +10,7 @@ internal static class MemberMessages
     /// <summary>Dispatches a message. Returns true if it may affect a decision.</summary>
     public static bool Dispatch(CoordinatorTerm term, Link link, SessionMessage message)
     {
-        if (message is SessionMessage.Registrations or SessionMessage.Position && term.Admission.MayConfirm(link))
+        if (message is SessionMessage.Registrations or SessionMessage.Leave or SessionMessage.Position && term.Admission.MayConfirm(link))
         {
             // These arrive in bursts, and the next renewal may be queued behind them in the socket, where the driver cannot see it.
             term.Leases.RecordContact(link.Id);
@@ -21,6 +22,14 @@ internal static class MemberMessages
                 return Renewed(term, link, renewal);
             case SessionMessage.Registrations registrations:
                 Register(term, link, registrations);
+                return true;
+            case SessionMessage.Leave leave:
+                foreach (var election in leave.Elections)
+                {
+                    term.Groups.Leave(link.Id, election);
+                    term.Candidates.ForgetPosition(election, link.Id.Member);
+                }
+
                 return true;
             case SessionMessage.Released { Election: var releasedElection } when !term.Reports.IsKnown(releasedElection):
             case SessionMessage.Position { Election: var reportedElection }
@@ -62,16 +71,20 @@ internal static class MemberMessages
 
     private static void Register(CoordinatorTerm term, Link link, SessionMessage.Registrations registrations)
     {
-        term.Reports.Register(link.Id, registrations.Items);
+        term.Groups.Register(link.Id, registrations.Items);
         term.Partitions.Register(link.Id, registrations.PartitionSets ?? []);
-        foreach (var balanced in registrations.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
+        foreach (var balanced in registrations.Items.Where(item =>
+            item.BalanceDelayMs is not null && (term.Reports.IsKnown(item.Election) || term.Groups.IsHeld(link.Id, item.Election))))
         {
             term.Balancer.RequestForElection(link.Id, balanced);
         }
 
         term.HandOvers.Register(link.Id, registrations.Items.Concat(registrations.PartitionSets?.Select(set => set.Settings) ?? []));
         link.HasRegistered |= registrations.IsLast;
-        term.Policies.Invalidate();
+        if (registrations.IsLast || !registrations.Items.Any(item => NameSyntax.GroupOf(item.Election) is not null))
+        {
+            term.Policies.Invalidate();
+        }
     }
 
     private static PromotionVerdict? VerdictOf(SessionMessage.PolicyVerdict decided)

@@ -43,6 +43,9 @@ internal abstract record ClusterEvent
     /// <summary>An operator removed an election or a partition set, which consisted of the listed elections.</summary>
     public sealed record Removed(string Name, IReadOnlyList<string> Elections, OperatorNote By) : ClusterEvent;
 
+    /// <summary>An election of a group disappeared, because its last candidate had left.</summary>
+    public sealed record Retired(string Election) : ClusterEvent;
+
     /// <summary>The cluster entered a later <see cref="DataFormat"/>.</summary>
     public sealed record FormatRaised(int Format) : ClusterEvent;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Failover.Audit;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -83,6 +84,12 @@ internal sealed record ClusterState
     /// <summary>Returns the partition that has this election, or null for any other name.</summary>
     public PartitionInfo? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
 
+    /// <summary>
+    /// Identifies the elections that are balanced together: a partition set, a group, or all others, for which it is empty.
+    /// </summary>
+    public string BalanceScopeOf(string election) =>
+        NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : FindPartition(election)?.Set ?? "";
+
     public VoterHealth HealthOfVoters(IReadOnlyCollection<string> configured)
     {
         var voters = VotersOr(configured);
@@ -95,4 +102,7 @@ internal sealed record ClusterState
     public SessionState? Find(SessionId id) => SessionOf(id.Member) is { } session && session.Id == id ? session : null;
 
     public bool IsOpen(SessionId id) => Find(id) is not null;
+
+    /// <summary>Whether the process that registered the candidate has an open session.</summary>
+    public bool IsLive(Candidate candidate) => SessionOf(candidate.Member)?.Process == candidate.Process;
 }

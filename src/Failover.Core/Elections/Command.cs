@@ -43,6 +43,8 @@ namespace Failover.Elections;
 [JsonDerivedType(typeof(SettleVoters), "settle")]
 [JsonDerivedType(typeof(RaiseFormat), "newer-data-format-requires-upgrade")] // An earlier release quotes this in its error.
 [JsonDerivedType(typeof(Remove), "remove")]
+[JsonDerivedType(typeof(LeaveElections), "leave")]
+[JsonDerivedType(typeof(Retire), "retire")]
 internal abstract record Command
 {
     private Command()
@@ -266,6 +268,18 @@ internal abstract record Command
         public string? Remark { get; init; }
 
         public override string? Apply(Transition transition) => RemovalRules.Remove(transition, this);
+    }
+
+    /// <summary>Withdraws a session's member from elections of groups. Requires data format 4.</summary>
+    public sealed record LeaveElections(SessionId Id, ImmutableArray<string> Elections) : Command
+    {
+        public override string? Apply(Transition transition) => GroupRules.Leave(transition, this);
+    }
+
+    /// <summary>Removes an election of a group that its last candidate has left. Requires data format 4.</summary>
+    public sealed record Retire(string Election) : Command
+    {
+        public override string? Apply(Transition transition) => GroupRules.Retire(transition, this);
     }
 
     /// <summary>Records the rejection of an operator command, for the audit trail and for retries.</summary>

@@ -65,6 +65,9 @@ internal sealed record ElectionState
 
     public Pause? Pause { get; init; }
 
+    /// <summary>Whether the last candidate left deliberately, rather than by crashing or shutting down. Only in a group.</summary>
+    public bool IsAbandoned { get; init; }
+
     public bool IsVacant => Leader is null;
 
     /// <summary>The latest leadership, which may still be active; null before the first.</summary>

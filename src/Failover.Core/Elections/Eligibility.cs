@@ -27,8 +27,9 @@ internal static class Eligibility
             return new Ineligibility(IneligibilityReason.NotACandidate);
         }
 
-        // A restarted member may have another partition count, so the log alone must already exclude it.
-        if (session.Process != candidate.Process && state.FindPartition(election.Name) is not null)
+        // A restarted member may have another partition count or other keys, so the log alone must already exclude it.
+        if (session.Process != candidate.Process
+            && (state.FindPartition(election.Name) is not null || NameSyntax.GroupOf(election.Name) is not null))
         {
             return new Ineligibility(IneligibilityReason.NotRegistered);
         }

@@ -26,7 +26,7 @@ internal static class RemovalRules
         string[] live =
         [
             .. Find(state, name).SelectMany(election => election.Candidates.Values)
-                .Where(candidate => state.SessionOf(candidate.Member)?.Process == candidate.Process)
+                .Where(state.IsLive)
                 .Select(candidate => candidate.Member)
                 .Distinct(),
         ];
@@ -55,8 +55,7 @@ internal static class RemovalRules
         var detail = transition.State.PartitionSets.ContainsKey(name) ? $"partition count {elections.Length}" : null;
         foreach (var election in elections)
         {
-            EndPendingWork(transition, election);
-            transition.Remove(election);
+            Discard(transition, election);
         }
 
         var term = elections.Max(election => election.Term);
@@ -69,7 +68,8 @@ internal static class RemovalRules
         return null;
     }
 
-    private static void EndPendingWork(Transition transition, ElectionState election)
+    /// <summary>Ends an election's pending handover and request, and removes it from the state.</summary>
+    public static void Discard(Transition transition, ElectionState election)
     {
         var reason = $"{election.Name} was removed";
         if (election.HandOver is not null)
@@ -81,5 +81,7 @@ internal static class RemovalRules
         {
             RequestRules.Withdraw(transition, new Command.CloseRequest(election.Name, request.Number, reason));
         }
+
+        transition.Remove(election);
     }
 }

@@ -114,7 +114,7 @@ internal static class SessionRules
                 (last, before, after) = (registration, election.Candidates, election.Candidates.SetItem(candidate.Member, candidate));
             }
 
-            changed[election.Name] = election with { Candidates = after };
+            changed[election.Name] = election with { Candidates = after, IsAbandoned = false };
         }
 
         transition.Set(changed.Values.ToArray());

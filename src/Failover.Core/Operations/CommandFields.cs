@@ -48,6 +48,9 @@ internal static class CommandFields
             ? null
             : (field, $"must be 1 to {NameSyntax.MaxLength} letters (a-z, A-Z), digits, '-', '_' or '.'");
 
+    public static (string Field, string Message)? ElectionName(string? value) =>
+        value is not null && NameSyntax.IsValidElection(value) ? null : Name("election", value);
+
     public static (string Field, string Message)? OptionalName(string field, string? value) => value is null ? null : Name(field, value);
 
     /// <summary>Checks only the length and characters. The member that parses the address validates its syntax.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Failover.Shared;
 
 namespace Failover.Operations;
 
@@ -11,6 +12,10 @@ public sealed record ElectionStatus
     /// <summary>The partition that this election assigns, or null for an ordinary election.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PartitionInfo? Partition { get; init; }
+
+    /// <summary>The group of an election that was joined at run time, or null for any other election.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Group => NameSyntax.GroupOf(Name);
 
     /// <summary>The term of the current leader, or of the last leader during a vacancy; 0 before the first leader.</summary>
     public required long Term { get; init; }

@@ -34,7 +34,7 @@ public abstract record OperatorCommand(OperatorNote By)
     internal virtual string VerbName => "command";
 
     /// <summary>Whether a coordinator of an earlier release would not understand the command, or would ignore a part of it.</summary>
-    internal bool NeedsLatestFormat => this is RemoveElection or SetPolicy { Policy.AutomaticHandover: true };
+    internal bool NeedsFormat3 => this is RemoveElection or SetPolicy { Policy.AutomaticHandover: true };
 
     /// <summary>
     /// Returns the first validation error with its field's name, or null if the command is well formed. The coordinator checks the command
@@ -70,7 +70,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? Positive("request", Request) ?? Positive("revision", Revision)
+            ElectionName(Election) ?? Positive("request", Request) ?? Positive("revision", Revision)
             ?? OptionalName("candidate", Candidate) ?? (Force ? Reason(By, "to force a promotion") : null);
     }
 
@@ -89,7 +89,7 @@ public abstract record OperatorCommand(OperatorNote By)
         internal override Command ForLog() => new Command.RejectRequest(Election, Request, Revision, By);
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? Positive("request", Request) ?? Positive("revision", Revision) ?? Reason(By, "to reject");
+            ElectionName(Election) ?? Positive("request", Request) ?? Positive("revision", Revision) ?? Reason(By, "to reject");
     }
 
     /// <summary>Fills a vacancy without a promotion request. If forced, it first deposes a live leader (safety rule 7).</summary>
@@ -115,7 +115,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public long? AuthorizedAtAuditCount { get; init; }
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election)
+            ElectionName(Election)
             ?? Name("candidate", Candidate)
             ?? NotNegative("expectedTerm", ExpectedTerm)
             ?? NotNegative("authorizedAtAuditCount", AuthorizedAtAuditCount)
@@ -146,7 +146,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public bool IsRoutine { get; init; }
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? OptionalName("target", Target) ?? NotNegative("expectedTerm", ExpectedTerm);
+            ElectionName(Election) ?? OptionalName("target", Target) ?? NotNegative("expectedTerm", ExpectedTerm);
     }
 
     /// <summary>Makes the leader resign without naming a successor. The election's policy decides what happens next.</summary>
@@ -165,7 +165,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public long? ExpectedTerm { get; init; }
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? NotNegative("expectedTerm", ExpectedTerm) ?? Reason(By, "to let a leader resign");
+            ElectionName(Election) ?? NotNegative("expectedTerm", ExpectedTerm) ?? Reason(By, "to let a leader resign");
     }
 
     /// <summary>
@@ -183,7 +183,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? Positive("term", Term) ?? Reason(By, "to depose a leader");
+            ElectionName(Election) ?? Positive("term", Term) ?? Reason(By, "to depose a leader");
     }
 
     /// <summary>Makes a member ineligible and hands over all of its leaderships.</summary>
@@ -285,7 +285,7 @@ public abstract record OperatorCommand(OperatorNote By)
         internal override Command ForLog() => new Command.SetPause(Election, By, DurationMs);
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? PauseDuration("durationMs", DurationMs) ?? Reason(By, "to pause an election");
+            ElectionName(Election) ?? PauseDuration("durationMs", DurationMs) ?? Reason(By, "to pause an election");
     }
 
     /// <summary>Resumes a paused election.</summary>
@@ -301,7 +301,7 @@ public abstract record OperatorCommand(OperatorNote By)
         internal override Command ForLog() => new Command.ClearPause(Election, By);
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election);
+            ElectionName(Election);
     }
 
     /// <summary>
@@ -318,7 +318,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? Reason(By, "to remove an election");
+            ElectionName(Election) ?? Reason(By, "to remove an election");
     }
 
     /// <summary>Changes an election's promotion policy.</summary>
@@ -351,7 +351,7 @@ public abstract record OperatorCommand(OperatorNote By)
         };
 
         private protected override (string Field, string Message)? CheckFields() =>
-            Name("election", Election) ?? Check(Policy) ?? Range("expectedRevision", ExpectedRevision, 1, int.MaxValue)
+            ElectionName(Election) ?? Check(Policy) ?? Range("expectedRevision", ExpectedRevision, 1, int.MaxValue)
             ?? Reason(By, "to change a policy");
     }
 

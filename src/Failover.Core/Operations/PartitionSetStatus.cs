@@ -1,3 +1,5 @@
+using Failover.Shared;
+
 namespace Failover.Operations;
 
 /// <summary>A summary of the elections of one partition set. Immutable.</summary>
@@ -10,16 +12,7 @@ public sealed record PartitionSetStatus(string Name, int Count, int Led, IReadOn
     /// <summary>Summarizes the partitions among the specified elections, sorted by the name of their set.</summary>
     /// <param name="elections">The elections. Those that are not partitions are ignored.</param>
     public static IReadOnlyList<PartitionSetStatus> Summarize(IEnumerable<ElectionStatus> elections) =>
-    [
-        .. elections.Where(election => election.Partition is not null)
-            .GroupBy(election => (election.Partition!.Set, election.Partition.Count), election => election.Leader?.Member)
-            .OrderBy(set => set.Key.Set, StringComparer.Ordinal)
-            .Select(set => new PartitionSetStatus(
-                set.Key.Set,
-                set.Key.Count,
-                set.Count(leader => leader is not null),
-                set.OfType<string>().Order(StringComparer.Ordinal).CountBy(leader => leader).ToDictionary())),
-    ];
+        ElectionSets.SummarizeAll(elections.Where(election => election.Partition is not null));
 
     /// <summary>Describes the set in one line, for example <c>16 of 16 led; n1 6, n2 5, n3 5</c>.</summary>
     public string Describe() =>

@@ -57,5 +57,5 @@ public sealed record PromotionPolicy(
 
     /// <summary>Omits the settings that a data format lacks, because its earlier releases would decide differently.</summary>
     internal PromotionPolicy InFormat(int format) =>
-        AutomaticHandover && format < DataFormat.Latest ? this with { AutomaticHandover = false } : this;
+        AutomaticHandover && format < DataFormat.WithRemovals ? this with { AutomaticHandover = false } : this;
 }

@@ -43,6 +43,11 @@ internal static class CoreCodec
     public static LogEntry DecodeEntry(ReadOnlySpan<byte> bytes)
     {
         var entry = Read(bytes, CoreJson.Default.LogEntry);
+        foreach (var leave in entry.Commands.OfType<Command.LeaveElections>())
+        {
+            Complete(entry, leave.Elections);
+        }
+
         return Complete(entry, entry.Commands);
     }
 
@@ -57,6 +62,11 @@ internal static class CoreCodec
         else if (message is SessionMessage.Rejections rejections)
         {
             Complete(message, rejections.Items);
+        }
+
+        if (message is SessionMessage.Leave leave)
+        {
+            Complete(message, leave.Elections);
         }
 
         return MessageRules.IsValid(message)

@@ -53,6 +53,10 @@ internal sealed record ElectionSnapshotDto
 
     public Pause? Pause { get; init; }
 
+    /// <summary>Since format 4.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAbandoned { get; init; }
+
     public static ElectionSnapshotDto Of(ElectionState election) => new()
     {
         Name = election.Name,
@@ -75,6 +79,7 @@ internal sealed record ElectionSnapshotDto
         ChosenBy = election.ChosenBy,
         HandOver = election.HandOver,
         Pause = election.Pause,
+        IsAbandoned = election.IsAbandoned,
     };
 
     public ElectionState ToState() => new()
@@ -99,5 +104,6 @@ internal sealed record ElectionSnapshotDto
         ChosenBy = ChosenBy,
         HandOver = HandOver,
         Pause = Pause,
+        IsAbandoned = IsAbandoned,
     };
 }

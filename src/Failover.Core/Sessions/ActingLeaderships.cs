@@ -4,8 +4,11 @@ using Failover.Shared;
 namespace Failover.Sessions;
 
 /// <summary>This process's active leaderships, and those that it has released but that the log still assigns to it.</summary>
-internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChannel channel, Action<SessionOutput> output)
+internal sealed class ActingLeaderships(
+    MemberSettings settings, CoordinatorChannel channel, CandidacyReports candidacy, Action<SessionOutput> output)
 {
+    private const string HasLeft = "the member left the election";
+
     private readonly SortedDictionary<string, ActingLeadership> _acting = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, SessionMessage.Released> _released = new(StringComparer.Ordinal);
 
@@ -23,7 +26,12 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
 
     public bool Has(string election, long term) => _acting.TryGetValue(election, out var acting) && acting.Term == term;
 
-    /// <summary>Starts a leadership that the log assigns to this session. If the member is stopping, releases it immediately.</summary>
+    /// <summary>Whether this member does not lead the election, and its release, if any, is in the log.</summary>
+    public bool IsIdle(string election) => !_acting.ContainsKey(election) && !_released.ContainsKey(election);
+
+    /// <summary>
+    /// Starts a leadership that the log assigns to this session. If the member is stopping or has left, releases it at once.
+    /// </summary>
     public void Begin(string election, long term, VacancyCause cause, bool isStopping)
     {
         var known = (_acting.TryGetValue(election, out var acting) && acting.Term >= term)
@@ -33,9 +41,10 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
             return;
         }
 
-        if (isStopping)
+        if (isStopping || (NameSyntax.GroupOf(election) is not null && !candidacy.Has(election)))
         {
-            var message = new SessionMessage.Released(election, term, VacancyCause.HandedOver, "the member stops", 0);
+            var reason = isStopping ? "the member stops" : HasLeft;
+            var message = new SessionMessage.Released(election, term, VacancyCause.HandedOver, reason, 0);
             _released[election] = message;
             channel.SendIfOpen(message);
             return;
@@ -102,7 +111,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         {
             RequestRelease(new SessionMessage.Released(release.Election, release.Term, release.Cause, release.Reason, 0));
         }
-        else if (settings.AllRegistrations.Any(registration => registration.Election == release.Election))
+        else if (candidacy.Has(release.Election))
         {
             // This member may not have applied the promotion yet.
             _earlyRequests[release.Election] = release;
@@ -125,6 +134,16 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         foreach (var (election, acting) in _acting.ToArray())
         {
             RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, "the member stops", 0));
+        }
+    }
+
+    /// <summary>Asks the application to release an election's leadership, if it has one, because the member has left.</summary>
+    public void Leave(string election)
+    {
+        _earlyRequests.Remove(election);
+        if (_acting.TryGetValue(election, out var acting))
+        {
+            RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, HasLeft, 0));
         }
     }
 
@@ -162,7 +181,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         foreach (var (election, acting) in _acting)
         {
             output(new SessionOutput.LeadershipEnded(election, acting.Term, reason));
-            if (settings.EndsWithServicesOf.Contains(election))
+            if (settings.EndsWithServicesOf.Contains(NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : election))
             {
                 _finishing.Add((election, acting.Term));
             }

@@ -27,9 +27,9 @@ internal sealed class MemberSession
         _settings = settings;
         _lease = new RenewalTracker(settings);
         _channel = new CoordinatorChannel(settings, Output);
-        _leaderships = new ActingLeaderships(settings, _channel, Output);
-        _requests = new PendingRequests(_channel);
         _candidacy = new CandidacyReports(settings, _channel, Output);
+        _leaderships = new ActingLeaderships(settings, _channel, _candidacy, Output);
+        _requests = new PendingRequests(_channel);
         _shutdown = new SessionShutdown(_channel, _leaderships, _lease, Output);
         _renewals = new RenewalSender(settings, _channel, _lease, _candidacy, _shutdown);
         Id = new SessionId(settings.Member, 1);
@@ -116,7 +116,7 @@ internal sealed class MemberSession
                 _channel.Rejected(rejection.Reason, now);
                 break;
             case SessionMessage.RegistrationRejected rejected:
-                Output(new SessionOutput.RegistrationRejected(rejected.Name, rejected.Reason));
+                _candidacy.Rejected(rejected.Name, rejected.Reason);
                 break;
             case SessionMessage.Rejections rejections:
                 _hasRejections = !rejections.Items.IsEmpty;
@@ -152,6 +152,7 @@ internal sealed class MemberSession
     {
         var isOtherHistory = _state.Origin is { } origin && origin != state.Origin;
         _state = state;
+        _candidacy.Applied(state, isSnapshot: events is null);
         if (isOtherHistory)
         {
             // This member's leaderships belong to a cluster that no longer exists.
@@ -193,6 +194,31 @@ internal sealed class MemberSession
 
     /// <summary>Sets why this member is unhealthy, or null if it is healthy. A change is sent to the coordinator immediately.</summary>
     public void SetFitness(string? unfit, TimeSpan now) => _renewals.SetFitness(unfit, now);
+
+    /// <summary>Registers for elections of groups, in this and all later sessions.</summary>
+    public void Join(IEnumerable<Registration> registrations) => _candidacy.Join(registrations);
+
+    /// <summary>
+    /// Withdraws from elections of groups, and then releases their leaderships, so that this member is not promoted again.
+    /// </summary>
+    public void Leave(IReadOnlyCollection<string> elections)
+    {
+        _candidacy.Leave(elections);
+        foreach (var election in elections)
+        {
+            _leaderships.Leave(election);
+        }
+    }
+
+    /// <inheritdoc cref="CandidacyReports.Declare" />
+    public void Declare(string group) => _candidacy.Declare(group);
+
+    /// <summary>Whether the last join or leave of a group's election is complete, or cannot proceed until there is a session.</summary>
+    public bool IsSettled(string election) =>
+        _lease.Until is null || (_candidacy.IsSettled(election) && (_candidacy.Has(election) || _leaderships.IsIdle(election)));
+
+    /// <inheritdoc cref="CandidacyReports.FindRejection" />
+    public string? FindRejection(string election) => _candidacy.FindRejection(election);
 
     /// <summary>Reports a position with the next renewal.</summary>
     public void SetPosition(string election, long position) => _candidacy.SetPosition(election, position);

@@ -24,7 +24,7 @@ internal sealed record MemberSettings
 
     public IReadOnlyDictionary<string, string> Labels { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>The elections for which this member is a candidate. Empty for a witness.</summary>
+    /// <summary>The elections for which this member is a candidate from the start. Empty for a witness.</summary>
     public ImmutableArray<Registration> Registrations { get; init; } = [];
 
     /// <summary>The partition sets for which this member is a candidate. Empty for a witness.</summary>
@@ -38,7 +38,9 @@ internal sealed record MemberSettings
     /// <summary>Whether only lease expiry proves that this process has ended.</summary>
     public bool LeaseExpiryOnly { get; init; }
 
-    /// <summary>The elections whose leader services must not outlive their leadership, even if the process has to exit.</summary>
+    /// <summary>
+    /// The elections and groups whose leader services must not outlive their leadership, even if the process has to exit.
+    /// </summary>
     public IReadOnlySet<string> EndsWithServicesOf { get; init; } = ReadOnlySet<string>.Empty;
 
     /// <summary>How long the channel may be silent before the member reconnects.</summary>

@@ -51,7 +51,7 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
     /// <summary>A coordinator of an earlier release cannot execute every command, so it is sent the rejection to record.</summary>
     private void Send(OperatorCommand command)
     {
-        if (command.NeedsLatestFormat && channel is { IsOpen: true, MaxFormat: < DataFormat.Latest, Coordinator: { } older })
+        if (command.NeedsFormat3 && channel is { IsOpen: true, MaxFormat: < DataFormat.WithRemovals, Coordinator: { } older })
         {
             var message = DataFormat.DescribeOlder([older]);
             command = new OperatorCommand.NoteRefusal(command.VerbName, command.About, DataFormat.Field, message, command.By)

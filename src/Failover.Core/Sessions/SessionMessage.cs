@@ -8,6 +8,7 @@ namespace Failover.Sessions;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "say")]
 [JsonDerivedType(typeof(Hello), "hello")]
 [JsonDerivedType(typeof(Registrations), "enrol")]
+[JsonDerivedType(typeof(Leave), "leave")]
 [JsonDerivedType(typeof(Renew), "renew")]
 [JsonDerivedType(typeof(Released), "released")]
 [JsonDerivedType(typeof(Position), "position")]
@@ -60,7 +61,7 @@ internal abstract record SessionMessage
         public bool ReadsRejections { get; init; }
     }
 
-    /// <summary>From a member, after the handshake: the elections for which it is a candidate.</summary>
+    /// <summary>From a member, after the handshake and whenever it joins more: elections for which it is a candidate.</summary>
     public sealed record Registrations(ImmutableArray<Registration> Items) : SessionMessage
     {
         /// <summary>Whether this is the last batch. Earlier releases, in which policies do not follow the settings, never set it.</summary>
@@ -70,6 +71,9 @@ internal abstract record SessionMessage
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<PartitionRegistration>? PartitionSets { get; init; }
     }
+
+    /// <summary>From a member: it is no longer a candidate of these elections of groups. Requires data format 4.</summary>
+    public sealed record Leave(ImmutableArray<string> Elections) : SessionMessage;
 
     /// <summary>From a member: a request to renew its lease.</summary>
     /// <param name="Number">Increases with each renewal of the session.</param>

@@ -127,11 +127,11 @@ public sealed class TestCluster : IAsyncDisposable
         TestMember? leader = null;
         await WaitUntilAsync(
             () =>
-                (leader = Running.FirstOrDefault(member => member.Election(election).Leadership is { } held && held.Term > afterTerm))
+                (leader = Running.FirstOrDefault(member => member.FindElection(election)?.Leadership is { } held && held.Term > afterTerm))
                     is not null,
             () =>
                 $"election '{election}' has no leader after term {afterTerm}: " +
-                $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.Election(election).Current}"))}")
+                $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.FindElection(election)?.Current}"))}")
                     .ConfigureAwait(false);
         return leader!;
     }
@@ -198,6 +198,32 @@ public sealed class TestCluster : IAsyncDisposable
                orderby partition.Index
                select share.Member,
         ];
+    }
+
+    /// <summary>
+    /// Waits until every election that a running member has joined in a group has a leader, and the running members' shares differ by at
+    /// most one. All must have joined the same keys. Set a short <see cref="ElectionOptions.BalanceDelay"/>, because the first member to
+    /// join an election leads it.
+    /// </summary>
+    /// <param name="group">The name of the election group.</param>
+    /// <returns>The leader of each election, by key.</returns>
+    /// <exception cref="TimeoutException">The group is not balanced within <see cref="Patience"/>.</exception>
+    public async Task<IReadOnlyDictionary<string, TestMember>> WaitForGroupAsync(string group)
+    {
+        (TestMember Member, string[] Keys)[] shares = [];
+        await WaitUntilAsync(
+            () =>
+            {
+                var joined = Running.ToDictionary(member => member, member => member.Groups.GetJoined(group));
+                shares = [.. joined.Select(own => (own.Key, own.Value.Where(one => one.IsLeader).Select(one => one.Key.Key).ToArray()))];
+                var keys = joined.Values.SelectMany(own => own).Select(one => one.Key.Key).ToHashSet();
+                return shares.Sum(share => share.Keys.Length) == keys.Count
+                    && keys.SetEquals(shares.SelectMany(share => share.Keys))
+                    && shares.Max(share => share.Keys.Length) - shares.Min(share => share.Keys.Length) <= 1;
+            },
+            () => $"the elections of '{group}' are not all led and balanced: " +
+                string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Keys.Length}"))).ConfigureAwait(false);
+        return shares.SelectMany(share => share.Keys, (share, key) => (key, share.Member)).ToDictionary();
     }
 
     /// <summary>Waits until a condition is true, polling every 5 ms.</summary>

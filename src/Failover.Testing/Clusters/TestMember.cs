@@ -1,5 +1,6 @@
 using Failover.Configuration;
 using Failover.Hosting;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -28,6 +29,9 @@ public sealed class TestMember
     /// <summary>The coordinator known to this member, or null.</summary>
     public string? Coordinator => Host.Services.GetRequiredService<IFailoverCluster>().Coordinator;
 
+    /// <summary>Joins and leaves the elections of this member's groups.</summary>
+    public IElectionGroups Groups => Host.Services.GetRequiredService<IElectionGroups>();
+
     /// <summary>Returns this member's view of an election.</summary>
     /// <param name="name">The name of the election.</param>
     public ILeaderElection Election(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Get(name);
@@ -39,6 +43,11 @@ public sealed class TestMember
         Host.Services.GetRequiredService<ClusterSettings>().PartitionSets.TryGetValue(set, out var registered)
             ? [.. registered.Partitions.Where(partition => Election(partition.Election).IsLeader)]
             : throw new ArgumentException($"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService.", nameof(set));
+
+    /// <summary>Returns the election, or null if it belongs to a group and this member has not joined it.</summary>
+    internal ILeaderElection? FindElection(string name) => NameSyntax.GroupOf(name) is null
+        ? Election(name)
+        : Host.Services.GetRequiredService<ILeaderElectionFactory>().Find(name);
 
     /// <summary>Starts the host, and marks the member as gone if that fails.</summary>
     internal async Task StartAsync()

@@ -41,6 +41,17 @@ public sealed class FakeElection : ILeaderElection
     /// <inheritdoc />
     public string Name { get; }
 
+    /// <summary>Creates an election of a group that has no leader. Its leaderships and snapshots carry the key.</summary>
+    /// <param name="key">The group and the key.</param>
+    /// <param name="member">The name of the local member.</param>
+    public static FakeElection ForKey(ElectionKey key, string member = "n1")
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        var election = new FakeElection(key.Election, member);
+        election.Current = election.Current with { Key = key };
+        return election;
+    }
+
     /// <inheritdoc />
     public ElectionSnapshot Current { get; private set; }
 
@@ -59,7 +70,7 @@ public sealed class FakeElection : ILeaderElection
         lock (_lock)
         {
             End(VacancyCause.Resigned);
-            var leadership = new FakeLeadership(Name, Current.Term + 1);
+            var leadership = new FakeLeadership(Name, Current.Term + 1, Current.Key);
             _leadership = leadership;
             Publish(Current with { Term = leadership.Term, Leader = new LeaderInfo(_member, 1, null, NoLabels), IsSelf = true });
             _granted.SetResult(leadership);

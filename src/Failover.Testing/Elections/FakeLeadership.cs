@@ -2,13 +2,15 @@ namespace Failover.Testing;
 
 /// <summary>A leadership that a test controls.</summary>
 #pragma warning disable CA1001 // A token source without a timer does not need to be disposed.
-internal sealed class FakeLeadership(string election, long term) : Leadership
+internal sealed class FakeLeadership(string election, long term, ElectionKey? key) : Leadership
 #pragma warning restore CA1001
 {
     private readonly CancellationTokenSource _ended = new();
     private volatile bool _isHeld = true;
 
     public override string Election => election;
+
+    public override ElectionKey? Key => key;
 
     public override long Term => term;
 

@@ -71,8 +71,8 @@ internal sealed class Balance(
     {
         while (true)
         {
-            // Each partition set is spread separately, as automatic balancing does, so that neither undoes the other's moves.
-            var moves = Placements(state).GroupBy(placement => state.FindPartition(placement.Election)?.Set)
+            // Each set or group is spread separately, as automatic balancing does, so that neither undoes the other's moves.
+            var moves = Placements(state).GroupBy(placement => state.BalanceScopeOf(placement.Election))
                 .SelectMany(group => LeadershipSpread.Plan([.. group]))
                 .ToArray();
             var unknown = moves.Take(first).Where(move => !_confirmed.ContainsKey(move.Election)).ToArray();

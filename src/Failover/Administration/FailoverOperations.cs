@@ -226,7 +226,7 @@ internal sealed class FailoverOperations(
     {
         if (CommandFields.CheckActor(command.By.Actor) is null)
         {
-            var election = command.About is { } about && NameSyntax.IsValid(about) ? about : null;
+            var election = command.About is { } about && NameSyntax.IsValidElection(about) ? about : null;
             await new RejectionRecorder(this, timeProvider).RecordAsync(
                 command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken).ConfigureAwait(false);
         }

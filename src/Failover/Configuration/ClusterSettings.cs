@@ -16,7 +16,11 @@ internal sealed record ClusterSettings
 
     /// <summary>Converts options that have passed validation.</summary>
     /// <exception cref="InvalidOperationException">The default data directory cannot be determined.</exception>
-    public ClusterSettings(FailoverOptions options, string application, IReadOnlyDictionary<string, PartitionSet>? partitionSets = null)
+    public ClusterSettings(
+        FailoverOptions options,
+        string application,
+        IReadOnlyDictionary<string, PartitionSet>? partitionSets = null,
+        IEnumerable<string>? groups = null)
     {
         ClusterId = options.ClusterId;
         Application = application;
@@ -54,9 +58,10 @@ internal sealed record ClusterSettings
         }
 
         PartitionSets = partitionSets ?? FrozenDictionary<string, PartitionSet>.Empty;
+        Groups = (groups ?? []).ToDictionary(group => group, group => options.Elections[group], StringComparer.OrdinalIgnoreCase);
         Elections = options.Elections.SelectMany(election => PartitionSets.TryGetValue(election.Key, out var set)
             ? set.Partitions.Select(partition => KeyValuePair.Create(partition.Election, election.Value))
-            : [election]).ToDictionary();
+            : Groups.ContainsKey(election.Key) ? [] : [election]).ToDictionary();
         WarmUp = options.WarmUp;
         Timing = options.TimingFor(options.LeaseDuration);
         CrashDetection = options.CrashDetection;
@@ -110,6 +115,9 @@ internal sealed record ClusterSettings
 
     /// <summary>The partition sets that this host registered, by name.</summary>
     public IReadOnlyDictionary<string, PartitionSet> PartitionSets { get; }
+
+    /// <summary>The options of the election groups that this host registered, by name in lower case.</summary>
+    public IReadOnlyDictionary<string, ElectionOptions> Groups { get; }
 
     /// <summary>The name of the host's application, for messages.</summary>
     public string Application { get; }

@@ -1,6 +1,6 @@
 namespace Failover;
 
-/// <summary>This member's settings for one election or partition set, and its leader services.</summary>
+/// <summary>This member's settings for one election, partition set or election group, and its leader services.</summary>
 public sealed class ElectionOptions
 {
     /// <summary>
@@ -17,7 +17,7 @@ public sealed class ElectionOptions
 
     /// <summary>
     /// Whether leaderships are handed over automatically to spread them evenly. Configure the same on all members. Default: true for a
-    /// partition set, false for an ordinary election.
+    /// partition set or an election group, false for an ordinary election.
     /// </summary>
     public bool? AutoBalance { get; set; }
 

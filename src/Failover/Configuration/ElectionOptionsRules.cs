@@ -46,6 +46,14 @@ internal static class ElectionOptionsRules
             }
         }
 
+        foreach (var group in registrations.Groups.Where(registrations.OtherNames.Contains))
+        {
+            problems.Add(
+                $"Elections:{group}",
+                null,
+                "is an election group, and also an ordinary election or a partition set. Choose another name for one of them.");
+        }
+
         var ordinary = registrations.LeaderServices.Where(use => !use.IsPartitioned);
         foreach (var use in ordinary.Where(use => registrations.PartitionSets.ContainsKey(use.Election)))
         {

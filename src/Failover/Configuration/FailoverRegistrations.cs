@@ -29,6 +29,9 @@ internal sealed class FailoverRegistrations
     /// <summary>The partition sets, by name. Each is configured like the election of that name.</summary>
     public Dictionary<string, PartitionSet> PartitionSets { get; } = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>The names of the election groups, in lower case. Each is configured like the election of that name.</summary>
+    public HashSet<string> Groups { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>The names of the built-in policies, followed by the custom ones.</summary>
     public List<string> PolicyNames { get; } =
         [PromotionPolicy.AutomaticName, PromotionPolicy.OperatorApprovedName, PromotionPolicy.WithinLimitsName];
@@ -46,9 +49,13 @@ internal sealed class FailoverRegistrations
     /// <summary>The names of the elections that the application added.</summary>
     public List<string> ElectionNames { get; } = [];
 
-    /// <summary>Registers an election and its defaults, which the configuration overrides.</summary>
-    public void AddElection(string name, Action<ElectionOptions>? configure)
+    /// <summary>Those of the <see cref="ElectionNames"/> that were added as an ordinary election or a partition set.</summary>
+    public HashSet<string> OtherNames { get; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Registers an election, a set or a group, and its defaults, which the configuration overrides.</summary>
+    public void AddElection(string name, Action<ElectionOptions>? configure, bool isGroup = false)
     {
+        (isGroup ? Groups : OtherNames).Add(isGroup ? ElectionKey.NormalizeGroup(name) : name);
         ElectionNames.Add(name);
         _elections.Add(options =>
         {

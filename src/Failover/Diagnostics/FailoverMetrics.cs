@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Failover.Elections;
 using Failover.Operations;
+using Failover.Shared;
 
 namespace Failover.Diagnostics;
 
@@ -175,7 +176,9 @@ internal sealed class FailoverMetrics : IDisposable
     /// <inheritdoc />
     public void Dispose() => _meter.Dispose();
 
-    private static KeyValuePair<string, object?> Election(string election) => new(ElectionTag, election);
+    /// <summary>A counter's series cannot end, so the elections of a group, which come and go, share one.</summary>
+    private static KeyValuePair<string, object?> Election(string election) =>
+        new(ElectionTag, NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : election);
 
     private static KeyValuePair<string, object?> Receiver(string receiver) => new("failover.receiver", receiver);
 
@@ -203,7 +206,7 @@ internal sealed class FailoverMetrics : IDisposable
 
     private IEnumerable<Measurement<int>> Observe(ElectionFlags flags, IEnumerable<string> flagged) => flags
         .Observe(flagged, Exists)
-        .Select(series => new Measurement<int>(series.Value ? 1 : 0, _cluster, Election(series.Key)));
+        .Select(series => new Measurement<int>(series.Value ? 1 : 0, _cluster, new(ElectionTag, series.Key)));
 
     private bool Exists(string election) =>
         _state is null || _state().Elections.ContainsKey(election) || Volatile.Read(ref _configuredElections).Contains(election);

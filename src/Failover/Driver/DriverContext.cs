@@ -12,6 +12,7 @@ internal sealed class DriverContext
     {
         (Settings, Feed, TimeProvider) = (settings, feed, timeProvider);
         Calls = new ApplicationCalls(this, settings, feed, start);
+        Candidacies = new CandidacyCalls(this);
         Reset();
     }
 
@@ -33,6 +34,9 @@ internal sealed class DriverContext
 
     /// <summary>The application's interface to the driver.</summary>
     public ApplicationCalls Calls { get; }
+
+    /// <summary>The application's joins and leaves.</summary>
+    public CandidacyCalls Candidacies { get; }
 
     /// <summary>Whether this member is shutting down, in which case lost connections are expected. Thread-safe.</summary>
     public bool IsStopping

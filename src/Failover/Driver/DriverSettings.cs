@@ -3,6 +3,7 @@ using Failover.Configuration;
 using Failover.Coordination;
 using Failover.Elections;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Driver;
 
@@ -17,6 +18,9 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
 
     /// <summary>How long a member whose leader service failed is not a candidate of that election.</summary>
     public TimeSpan QuarantineAfterServiceFailure { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The registration for each group in which this member is a candidate. A join fills in the election's name.</summary>
+    public IReadOnlyDictionary<string, Registration> Groups { get; init; } = FrozenDictionary<string, Registration>.Empty;
 
     /// <summary>Derives the settings of a new process. Options that no other layer needs are read directly.</summary>
     public static DriverSettings Create(FailoverOptions options, ClusterSettings settings, CurrentVoters voters)
@@ -36,19 +40,20 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
                     .Where(election => options.IsCandidateOf(election.Value))
                     .Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
                     .OrderBy(election => election.Key, StringComparer.Ordinal)
-                    .Select(election => Register(election.Key, election.Value, isPartitionSet: false)),
+                    .Select(election => Register(election.Key, election.Value, balancesByDefault: false)),
             ],
             PartitionSets =
             [
                 .. from set in settings.PartitionSets.Values
                    let election = settings.Elections[set[0].Election]
                    where options.IsCandidateOf(election)
-                   select new PartitionRegistration(Register(set.Name, election, isPartitionSet: true), set.Count),
+                   select new PartitionRegistration(Register(set.Name, election, balancesByDefault: true), set.Count),
             ],
             Timing = settings.Timing,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
                 || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
             EndsWithServicesOf = settings.Elections
+                .Concat(settings.Groups.Select(group => KeyValuePair.Create(NameSyntax.AllOf(group.Key), group.Value)))
                 .Where(pair => pair.Value is { StuckServiceAction: StuckServiceAction.TerminateProcess } or { RunsOutOfProcess: true })
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
@@ -65,13 +70,18 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
             ResignationQuarantine = options.Quarantine.AfterResignation,
             ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,
         };
-        return new DriverSettings(session, coordinator) { QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure };
+        return new DriverSettings(session, coordinator)
+        {
+            QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure,
+            Groups = settings.Groups.Where(group => options.IsCandidateOf(group.Value))
+                .ToDictionary(group => group.Key, group => Register(group.Key, group.Value, balancesByDefault: true)),
+        };
     }
 
-    private static Registration Register(string name, ElectionOptions options, bool isPartitionSet) =>
+    private static Registration Register(string name, ElectionOptions options, bool balancesByDefault) =>
         new(name, options.Priority, options.Promotion.ToPolicy())
         {
-            BalanceDelayMs = (options.AutoBalance ?? isPartitionSet) ? (int)options.BalanceDelay.TotalMilliseconds : null,
+            BalanceDelayMs = (options.AutoBalance ?? balancesByDefault) ? (int)options.BalanceDelay.TotalMilliseconds : null,
             StopTimeoutMs = options.StopTimeout > CoordinatorSettings.CoveredStopTimeout
                 ? (int)options.StopTimeout.TotalMilliseconds
                 : null,

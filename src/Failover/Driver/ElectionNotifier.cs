@@ -17,7 +17,16 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     /// <summary>When to publish the current state if no more entries arrive; null once it has been published.</summary>
     public TimeSpan? PublishDueAt { get; private set; }
 
-    public void Add(string election, IElectionObserver observer) => _observers.Add(election, observer);
+    /// <summary>Adds an election's observer, unless it has one, and publishes the state that it has missed.</summary>
+    public void Add(string election, IElectionObserver observer)
+    {
+        if (_observers.TryAdd(election, observer) && _isCaughtUp && feed.State.Elections.GetValueOrDefault(election) is { Term: > 0 } known)
+        {
+            observer.OnChanged(ElectionSnapshots.Of(feed.State, known, session.Id));
+        }
+    }
+
+    public void Remove(string election) => _observers.Remove(election);
 
     /// <summary>Returns an election's observer; null if the application has no such election.</summary>
     public IElectionObserver? Find(string election) => _observers.GetValueOrDefault(election);

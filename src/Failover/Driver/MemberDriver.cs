@@ -100,6 +100,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _ = WatchListenerAsync();
     }
 
+    /// <summary>Passes on the application's joins and leaves from now on. Call it once the start can no longer fail.</summary>
+    public void AcceptCandidacies() => _context.Candidacies.Open(_notifier);
+
     /// <summary>Starts to release every leadership and to end the session.</summary>
     public void Stop()
     {
@@ -202,6 +205,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
         _context.Feed.Signal();
         _context.Calls.OnApplied(events ?? []);
+        _context.Candidacies.CompleteSettled();
     });
 
     /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>

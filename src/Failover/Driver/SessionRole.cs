@@ -78,6 +78,7 @@ internal sealed class SessionRole(
                 break;
             case SessionOutput.RegistrationRejected rejected:
                 logger.EnrolmentRejected(rejected.Name, rejected.Reason);
+                context.Candidacies.OnRejected(rejected.Name);
                 break;
             case SessionOutput.RejectionsChanged rejections:
                 context.Feed.Rejections = rejections.Items;
@@ -112,6 +113,7 @@ internal sealed class SessionRole(
     public void Stop()
     {
         context.Calls.Close();
+        context.Candidacies.Close();
         context.Feed.Coordinator = null;
         context.Feed.Signal();
         _stopped.TrySetResult();
@@ -120,6 +122,7 @@ internal sealed class SessionRole(
     private void EndLease(SessionOutput.EndLease end)
     {
         context.Calls.OnLeaseEnded();
+        context.Candidacies.CompleteSettled();
         if (leases.End(end.Session, end.Reason))
         {
             var (severity, name) = (Severity.Of(context.IsStopping), end.Session.ToString());

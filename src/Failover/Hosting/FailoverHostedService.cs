@@ -22,6 +22,7 @@ internal sealed class FailoverHostedService(
     ClusterFeed feed,
     CurrentLease lease,
     ElectionRegistry elections,
+    ElectionGroups groups,
     ShutdownSequence shutdown,
     FailedHost failed,
     ILoggerFactory loggers,
@@ -112,6 +113,7 @@ internal sealed class FailoverHostedService(
         }
 
         _runtime = runtime;
+        runtime.Driver.AcceptCandidacies();
         start.End();
     }
 
@@ -122,6 +124,7 @@ internal sealed class FailoverHostedService(
     public async Task StoppingAsync(CancellationToken cancellationToken)
     {
         start.End();
+        groups.Stop();
         if (Interlocked.Exchange(ref _isStopping, true))
         {
             // A leader service that stops its host would deadlock by waiting for itself.
@@ -150,6 +153,7 @@ internal sealed class FailoverHostedService(
     public async Task AbortAsync(Action onStopped)
     {
         _isStopping = true;
+        groups.Stop();
         _left.TrySetResult();
         if (Interlocked.Exchange(ref _runtime, null) is { } runtime)
         {

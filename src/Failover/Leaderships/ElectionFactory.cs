@@ -28,23 +28,24 @@ internal sealed class ElectionFactory(
     private readonly ILogger _serviceLogger = loggerFactory.CreateLogger(LogCategories.LeaderServiceRunner);
 
     /// <summary>Creates an election and its leader service runners without starting them.</summary>
-    public LeaderElection Create(string name, ElectionOptions options) => new(
+    public LeaderElection Create(string name, ElectionOptions options, ElectionKey? key = null) => new(
         name,
-        [.. CreateRunners(name, options)],
+        [.. CreateRunners(name, options, key)],
         start,
         driver,
         watchdog,
         settings.ConfirmTimeout,
         timeProvider,
-        _electionLogger);
+        _electionLogger,
+        key);
 
     /// <summary>Creates and starts a handler's event queue.</summary>
     public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
 
-    private IEnumerable<LeaderServiceRunner> CreateRunners(string election, ElectionOptions options)
+    private IEnumerable<LeaderServiceRunner> CreateRunners(string election, ElectionOptions options, ElectionKey? key)
     {
         var partition = PartitionSet.Find(settings.PartitionSets, election);
-        foreach (var use in registrations.LeaderServices.Of(partition?.Set ?? election))
+        foreach (var use in registrations.LeaderServices.Of(key?.Group ?? partition?.Set ?? election))
         {
             var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
             yield return new LeaderServiceRunner(use, options, scopes, driver, guard, host, feed, timeProvider, _serviceLogger)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -19,6 +20,13 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly ILoggerFactory _loggerFactory;
     private readonly List<AsyncServiceScope> _handlerScopes = [];
     private readonly ConcurrentQueue<HandlerPump> _pumps = [];
+
+    /// <summary>Guards the elections of groups, which come and go, and their handlers.</summary>
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, List<HandlerPump>> _groupHandlers;
+
+    /// <summary>The elections of groups by name, oldest first. All but the last of a name are being left.</summary>
+    private readonly Dictionary<string, LeaderElection[]> _joined = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Creates the elections without starting them.</summary>
     public ElectionRegistry(
@@ -39,6 +47,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             election => election.Key,
             election => factory.Create(election.Key, election.Value),
             StringComparer.OrdinalIgnoreCase);
+        _groupHandlers = settings.Groups.Keys.ToDictionary(group => group, _ => new List<HandlerPump>(), StringComparer.OrdinalIgnoreCase);
     }
 
     /// <inheritdoc />
@@ -62,7 +71,32 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     public IEnumerable<KeyValuePair<string, IElectionObserver>> Observers =>
         _elections.Select(election => KeyValuePair.Create(election.Key, (IElectionObserver)election.Value));
 
-    public IReadOnlyCollection<LeaderElection> Elections => _elections.Values;
+    /// <summary>All current elections, including those of groups.</summary>
+    public IReadOnlyCollection<LeaderElection> Elections
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _elections.Values, .. _joined.Values.SelectMany(elections => elections)];
+            }
+        }
+    }
+
+    /// <inheritdoc />
+    public ILeaderElection? Find(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        if (_elections.TryGetValue(name, out var election))
+        {
+            return election;
+        }
+
+        lock (_gate)
+        {
+            return _joined.GetValueOrDefault(name)?[^1];
+        }
+    }
 
     /// <inheritdoc />
     public ILeaderElection Get(string name)
@@ -75,10 +109,48 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
                 nameof(name));
         }
 
-        return _elections.GetValueOrDefault(name) ?? throw new ArgumentException(
+        if (Find(name) is { } election)
+        {
+            return election;
+        }
+
+        if ((NameSyntax.GroupOf(name) ?? name) is var group && _groupHandlers.ContainsKey(group))
+        {
+            throw new ArgumentException(
+                $"'{name}' is not an election that this member has joined. Call IElectionGroups.JoinAsync(\"{group}\", key), " +
+                "which returns the election.",
+                nameof(name));
+        }
+
+        throw new ArgumentException(
             $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
             $"Call AddElection(\"{name}\"), or add it to the configuration.",
             nameof(name));
+    }
+
+    /// <summary>Creates an election of a group, with the group's options, leader services and handlers.</summary>
+    public LeaderElection Add(ElectionKey key)
+    {
+        var election = _factory.Create(key.Election, _settings.Groups[key.Group], key);
+        lock (_gate)
+        {
+            _groupHandlers[key.Group].ForEach(election.AddHandler);
+            _joined[key.Election] = [.. _joined.GetValueOrDefault(key.Election, []), election];
+        }
+
+        return election;
+    }
+
+    /// <summary>Removes an election that this member has left.</summary>
+    public void Remove(LeaderElection election)
+    {
+        lock (_gate)
+        {
+            if (_joined.Remove(election.Name, out var all) && Array.FindAll(all, other => other != election) is [_, ..] others)
+            {
+                _joined[election.Name] = others;
+            }
+        }
     }
 
     /// <summary>Creates the leadership handlers. Call once, before the driver raises any event.</summary>
@@ -106,9 +178,9 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         if (_pumps.IsEmpty)
         {
             var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));
-            foreach (var election in _elections.Values)
+            foreach (var name in _elections.Keys.Concat(_groupHandlers.Keys))
             {
-                election.AddHandler(reporter);
+                AddHandler(name, reporter);
             }
         }
 
@@ -122,7 +194,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             var set = _settings.PartitionSets.GetValueOrDefault(election);
             foreach (var name in set?.Partitions.Select(partition => partition.Election) ?? [election])
             {
-                _elections[name].AddHandler(pump);
+                AddHandler(name, pump);
             }
         }
     }
@@ -130,7 +202,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     /// <summary>Completes the elections and stops their handlers. Call after the driver has stopped.</summary>
     public async Task CompleteAsync(CancellationToken cancellationToken)
     {
-        foreach (var election in _elections.Values)
+        foreach (var election in Elections)
         {
             election.Complete();
         }
@@ -142,6 +214,25 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         }
 
         _handlerScopes.Clear();
+    }
+
+    /// <summary>Adds a handler to an election, or to all current and future elections of a group.</summary>
+    private void AddHandler(string name, HandlerPump handler)
+    {
+        if (!_groupHandlers.TryGetValue(name, out var handlers))
+        {
+            _elections[name].AddHandler(handler);
+            return;
+        }
+
+        lock (_gate)
+        {
+            handlers.Add(handler);
+            foreach (var election in Elections.Where(election => name.Equals(election.Key?.Group, StringComparison.OrdinalIgnoreCase)))
+            {
+                election.AddHandler(handler);
+            }
+        }
     }
 
     private HandlerPump StartPump(ILeadershipHandler handler)

@@ -23,9 +23,10 @@ internal sealed class HeldLeadership : Leadership
     private readonly CancellationTokenSource _stop = new();
 
     /// <summary>Creates a leadership that is held while <paramref name="lease"/> is valid.</summary>
-    public HeldLeadership(string election, long term, SessionLease lease, LeaseWatchdog watchdog)
+    public HeldLeadership(string election, long term, SessionLease lease, LeaseWatchdog watchdog, ElectionKey? key = null)
     {
         Election = election;
+        Key = key;
         Term = term;
         _lease = lease;
         _watchdog = watchdog;
@@ -35,6 +36,9 @@ internal sealed class HeldLeadership : Leadership
 
     /// <inheritdoc />
     public override string Election { get; }
+
+    /// <inheritdoc />
+    public override ElectionKey? Key { get; }
 
     /// <inheritdoc />
     public override long Term { get; }

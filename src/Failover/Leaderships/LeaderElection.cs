@@ -29,6 +29,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     private HeldLeadership? _leadership;
     private long _releasedTerm;
     private bool _isStopping;
+    private volatile bool _hasLeft;
 
     public LeaderElection(
         string name,
@@ -38,9 +39,11 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         LeaseWatchdog watchdog,
         TimeSpan confirmTimeout,
         TimeProvider timeProvider,
-        ILogger logger)
+        ILogger logger,
+        ElectionKey? key = null)
     {
         Name = name;
+        Key = key;
         _runners = runners;
         _start = start;
         _driver = driver;
@@ -48,11 +51,15 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         _confirmTimeout = confirmTimeout;
         _timeProvider = timeProvider;
         _logger = logger;
-        _watchers = new ElectionWatchers(new ElectionSnapshot { Election = name, Term = 0, Cause = VacancyCause.FirstElection });
+        _watchers = new ElectionWatchers(
+            new ElectionSnapshot { Election = name, Key = key, Term = 0, Cause = VacancyCause.FirstElection });
     }
 
     /// <inheritdoc />
     public string Name { get; }
+
+    /// <summary>The group and the key, or null if the election belongs to no group.</summary>
+    public ElectionKey? Key { get; }
 
     /// <inheritdoc />
     public ElectionSnapshot Current => _watchers.Current;
@@ -76,6 +83,11 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             if (Held is { MayBegin: true } leadership)
             {
                 return leadership;
+            }
+
+            if (_hasLeft)
+            {
+                throw new FailoverException($"This member has left election '{Name}', so it cannot become its leader.");
             }
 
             _start.ThrowIfBlockingStartup($"the leadership of election '{Name}'", cancellationToken);
@@ -170,6 +182,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     /// <inheritdoc />
     public void OnChanged(ElectionSnapshot snapshot, ManyVacancies? among = null)
     {
+        snapshot = Key is null ? snapshot : snapshot with { Key = Key };
         lock (_gate)
         {
             // The log may name another leader before the driver reports the end of our leadership. IsLeader must not contradict the log.
@@ -196,7 +209,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             }
 
             End(_leadership, $"term {term} began");
-            var leadership = new HeldLeadership(Name, term, lease, _watchdog);
+            var leadership = new HeldLeadership(Name, term, lease, _watchdog, Key);
             if (_isStopping)
             {
                 leadership.RequestStop();
@@ -287,6 +300,19 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         {
             End(_leadership, "the host is stopping");
             _watchers.Complete();
+        }
+    }
+
+    /// <summary>Ends the streams and the waits for a leadership. Call it once the driver can begin no further leadership.</summary>
+    /// <returns>A task that completes when no leader service is running.</returns>
+    public Task CompleteAfterLeaving()
+    {
+        lock (_gate)
+        {
+            _hasLeft = true;
+            _began.TrySetResult();
+            Complete();
+            return Task.WhenAll(_runners.Select(runner => runner.Idle));
         }
     }
 

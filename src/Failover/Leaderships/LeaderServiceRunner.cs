@@ -184,9 +184,9 @@ internal sealed class LeaderServiceRunner(
 #pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
         try
         {
-            if (Partition is not null)
+            if (Partition is not null || leadership.Key is not null)
             {
-                scope.ServiceProvider.GetRequiredService<PartitionScope>().Set(Partition);
+                scope.ServiceProvider.GetRequiredService<ElectionScope>().Set(Partition, leadership.Key);
             }
 
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);

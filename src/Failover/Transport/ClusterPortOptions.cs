@@ -81,7 +81,7 @@ internal sealed record ClusterPortOptions
     /// <summary>The protocol versions to offer. Default: all that this build supports and that the data format allows.</summary>
     public ProtocolVersions Versions
     {
-        get => FindFormat() > DataFormat.WithVoterSet ? ProtocolVersions.WithFormat3 : field;
+        get => FindFormat() is > DataFormat.WithVoterSet and var format ? ProtocolVersions.For(format) : field;
         init;
     } = ProtocolVersions.Current;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Diagnostics;
+using Failover.Elections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -103,7 +104,7 @@ internal sealed class Prober(
                 var endPoint = FindEndPoint(address, connection, response);
                 return new ProbeResult(ProbeOutcome.Answered, response.Identity, response.RaftTerm, endPoint)
                 {
-                    IsOlderRelease = !response.Versions.Overlaps(ProtocolVersions.WithFormat3),
+                    IsOlderRelease = !response.Versions.Overlaps(ProtocolVersions.For(DataFormat.WithRemovals)),
                 };
             }
             catch (HandshakeException exception) when (exception.Code == ResponseCode.NotServing)

@@ -104,7 +104,7 @@ public sealed class AutomaticHandoverTests
         Assert.Equal((Approved(2), DataFormat.Initial), (coordinator.Log.Election.Policy, coordinator.Log.State.Format));
 
         Connect(coordinator, Planned, older: null);
-        Assert.Equal((Planned, DataFormat.Latest), (coordinator.Log.Election.Policy, coordinator.Log.State.Format));
+        Assert.Equal((Planned, DataFormat.WithRemovals), (coordinator.Log.Election.Policy, coordinator.Log.State.Format));
     }
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed class AutomaticHandoverTests
     }
 
     private static StateBuilder Upgraded(PromotionPolicy policy) =>
-        ThreeCandidates().Lead("a").Apply(new Command.RaiseFormat(DataFormat.Latest)).Under(policy);
+        ThreeCandidates().Lead("a").Apply(new Command.RaiseFormat(DataFormat.WithRemovals)).Under(policy);
 
     /// <summary>Reconnects all members, each with its release and its configured policy.</summary>
     private static void Connect(CoordinatorHarness coordinator, PromotionPolicy configured, string? older)
@@ -137,7 +137,7 @@ public sealed class AutomaticHandoverTests
         {
             coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf(member), coordinator.Now);
             var hello = new SessionMessage.Hello(Session(member) with { EndPoint = null });
-            coordinator.Receive(member, hello with { MaxFormat = member == older ? 0 : DataFormat.Latest });
+            coordinator.Receive(member, hello with { MaxFormat = member == older ? 0 : DataFormat.WithRemovals });
             coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, configured)]) { IsLast = true });
             coordinator.Renew(member, urgent: true);
             coordinator.Renew(member, urgent: true);

@@ -78,7 +78,7 @@ public sealed class PartitionAdmissionTests
         _cluster.Stop("old");
         _cluster.Run(5);
         Assert.Equal([4], _cluster.Shares("orders"));
-        Assert.Equal(DataFormat.Latest, _cluster.Log.State.Format);
+        Assert.Equal(DataFormat.WithRemovals, _cluster.Log.State.Format);
     }
 
     [Fact]

@@ -30,9 +30,9 @@ public sealed class RejectedRegistrationTests
     [Fact]
     public void Only_the_first_spelling_in_one_batch_is_created()
     {
-        Start("a", "jobs", "JOBS", "mail");
+        Start("a", "JOBS", "jobs", "mail");
 
-        Assert.Equal(["jobs", "mail"], _cluster.Log.State.Elections.Keys);
+        Assert.Equal(["JOBS", "mail"], _cluster.Log.State.Elections.Keys);
     }
 
     [Theory]

@@ -92,7 +92,7 @@ public sealed class RemovalTests
     {
         var log = Removed().Apply(Register("a"), Close("a"), new Command.Remove("old", By("second")));
         var restored = CoreCodec.DecodeState(CoreCodec.Encode(log.State));
-        Assert.Equal(DataFormat.Latest, restored.Format);
+        Assert.Equal(DataFormat.WithRemovals, restored.Format);
 
         var entry = new LogEntry("c", At, [Register("b"), new Command.Promote("old", 0, Id("b"))]);
 
@@ -136,7 +136,7 @@ public sealed class RemovalTests
         Assert.StartsWith("would be done: old is removed; this begins data format 3, which cannot be undone", first, StringComparison.Ordinal);
         Assert.EndsWith("upgrade if older: a", first, StringComparison.Ordinal);
         Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
-        var raised = CoordinatorHarness.Settled(Abandoned().Apply(new Command.RaiseFormat(DataFormat.Latest)));
+        var raised = CoordinatorHarness.Settled(Abandoned().Apply(new Command.RaiseFormat(DataFormat.WithRemovals)));
         Assert.Equal("would be done: old is removed", raised.Execute(Remove("k") with { DryRun = true }).Message);
     }
 
@@ -237,5 +237,5 @@ public sealed class RemovalTests
     }
 
     private static StateBuilder Removed() =>
-        Abandoned().Apply(new Command.RaiseFormat(DataFormat.Latest), new Command.Remove("old", By("removal")));
+        Abandoned().Apply(new Command.RaiseFormat(DataFormat.WithRemovals), new Command.Remove("old", By("removal")));
 }

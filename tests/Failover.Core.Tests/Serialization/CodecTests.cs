@@ -73,6 +73,8 @@ public sealed class CodecTests
             new Command.ChangeVoters(["a", "b"], new VoterList(2, [new Voter("a", "host:1") { IsAddressGiven = true }], By("k"))),
             new Command.SettleVoters(2),
             new Command.RaiseFormat(3),
+            new Command.LeaveElections(Id("a"), ["g~k"]),
+            new Command.Retire("g~k"),
             new Command.Remove("e", By("k")) { Remark = "first" },
             new Command.Refuse(null, By("k"), "no") { Outcome = OperatorOutcome.Stale, Verb = "approve", Field = "revision", Request = 4 },
         ];
@@ -134,6 +136,7 @@ public sealed class CodecTests
             new SessionMessage.Renew(4, 3, null, true, true),
             new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0),
             new SessionMessage.Position("e", 77),
+            new SessionMessage.Leave(["g~k"]),
             new SessionMessage.Goodbye(),
             new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", By("k"))),
             new SessionMessage.Welcome(Id("a")),
@@ -248,7 +251,8 @@ public sealed class CodecTests
     [Fact]
     public void A_snapshot_in_an_unknown_format_is_rejected_with_advice()
     {
-        var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial)).Replace("\"format\":1", "\"format\":4", StringComparison.Ordinal);
+        var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial))
+            .Replace("\"format\":1", "\"format\":99", StringComparison.Ordinal);
 
         var error = Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeState(Encoding.UTF8.GetBytes(text)));
         Assert.Contains("Upgrade this member first", error.Message, StringComparison.Ordinal);

@@ -21,6 +21,7 @@ internal sealed class CoreCluster
 
     private readonly Coordinator _coordinator = new(new CoordinatorSettings { Self = Voter, Members = [Voter], Timing = Timing });
     private readonly List<Node> _nodes = [];
+    private readonly Queue<LogEntry> _uncommitted = [];
     private TimeSpan _now = TimeSpan.FromSeconds(100);
     private long _raftTerm = 1;
     private int _lastId;
@@ -48,6 +49,12 @@ internal sealed class CoreCluster
 
     /// <summary>The members whose handshake is that of an earlier release.</summary>
     public HashSet<string> Outdated { get; } = [];
+
+    /// <summary>The latest data format that <see cref="Outdated"/> members announce.</summary>
+    public int OutdatedFormat { get; set; }
+
+    /// <summary>Whether proposals time out. They stay in the log, and are committed before the next one that succeeds.</summary>
+    public bool ProposalsTimeOut { get; set; }
 
     /// <summary>The largest number of handovers that were in progress at once.</summary>
     public int MaxHandOvers { get; private set; }
@@ -123,6 +130,18 @@ internal sealed class CoreCluster
         }
     }
 
+    /// <summary>Commits the entries whose proposals have timed out.</summary>
+    public void Commit()
+    {
+        while (_uncommitted.TryDequeue(out var entry))
+        {
+            Log.Apply(CoreCodec.DecodeEntry(CoreCodec.Encode(entry)).Commands);
+            MaxHandOvers = Math.Max(MaxHandOvers, Log.State.Elections.Values.Count(election => election.HandOver is not null));
+            _nodes.ForEach(node => node.Session.Applied(Log.State, Log.Events, _now));
+            _coordinator.Applied(Log.State, Log.Events, _now);
+        }
+    }
+
     private Node Find(string member) => _nodes.Single(node => node.Settings.Member == member);
 
     private bool Deliver()
@@ -142,7 +161,7 @@ internal sealed class CoreCluster
                 node.Session.Connected(Voter, node.Channel = ++_lastId, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
-                _coordinator.Received(send.Channel, hello with { MaxFormat = 0, ReadsRejections = false }, _now);
+                _coordinator.Received(send.Channel, hello with { MaxFormat = OutdatedFormat, ReadsRejections = false }, _now);
                 break;
             case SessionOutput.Send send:
                 _coordinator.Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);
@@ -200,11 +219,13 @@ internal sealed class CoreCluster
                 Warnings.Add(names.Warning);
                 break;
             case CoordinatorOutput.Propose propose:
-                Log.Apply(CoreCodec.DecodeEntry(CoreCodec.Encode(new LogEntry(Voter, StateBuilder.At, propose.Commands))).Commands);
-                MaxHandOvers = Math.Max(MaxHandOvers, Log.State.Elections.Values.Count(election => election.HandOver is not null));
-                _nodes.ForEach(node => node.Session.Applied(Log.State, Log.Events, _now));
-                _coordinator.Applied(Log.State, Log.Events, _now);
-                _coordinator.Proposed(propose.Proposal, applied: true, _now);
+                _uncommitted.Enqueue(new LogEntry(Voter, StateBuilder.At, propose.Commands));
+                if (!ProposalsTimeOut)
+                {
+                    Commit();
+                }
+
+                _coordinator.Proposed(propose.Proposal, applied: !ProposalsTimeOut, _now);
                 break;
         }
     }

@@ -36,7 +36,8 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
     }
 
     public override void Restored(MemberProcess process, ClusterState state) => Require(
-        state.LastRemovedTerm == 0 || state.Format == DataFormat.Latest, $"{process.Host.Member} read a removal in format {state.Format}");
+        state.LastRemovedTerm == 0 || state.Format == DataFormat.WithRemovals,
+        $"{process.Host.Member} read a removal in format {state.Format}");
 
     private void Follow(Command command, ClusterState after)
     {
@@ -59,7 +60,7 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
             case Command.Remove { Election: var name }:
                 var live = _sessions.Values.FirstOrDefault(session => _registered.Contains((name, session.Process)));
                 Require(live is null, $"{name} is removed while {live?.Id} is a candidate");
-                Require(after.Format == DataFormat.Latest, $"{name} is removed in format {after.Format}");
+                Require(after.Format == DataFormat.WithRemovals, $"{name} is removed in format {after.Format}");
                 _registered.RemoveWhere(registration => registration.Election == name);
                 _existing.Remove(name);
                 _removed.Add(name);

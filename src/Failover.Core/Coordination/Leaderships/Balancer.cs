@@ -3,12 +3,13 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Leaderships;
 
 /// <summary>
 /// Balances leaderships through handovers, among the members that request it, once those members have been stable for their delay. Each
-/// partition set is balanced separately, and all ordinary elections together (docs/design/coordinator.md).
+/// partition set and each election group is balanced separately, and all ordinary elections together (docs/design/coordinator.md).
 /// </summary>
 internal sealed class Balancer(TermContext context, CandidateTracker candidates)
 {
@@ -30,10 +31,11 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
 
     private TimeSpan _nextRound;
 
-    /// <summary>Records the balancing setting of a session's registration for an ordinary election.</summary>
+    /// <summary>Records the balancing setting of a session's registration for an election that is not a partition.</summary>
     public void RequestForElection(SessionId session, Registration registration)
     {
-        if (Request(Ordinary, session, registration))
+        var scope = NameSyntax.GroupOf(registration.Election) is null ? Ordinary : context.State.BalanceScopeOf(registration.Election);
+        if (Request(scope, session, registration) && scope == Ordinary)
         {
             _movable.Add((session, registration.Election));
         }
@@ -104,9 +106,9 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
     private bool StartHandOvers(EntryPlan plan, string name, HashSet<SessionId> available)
     {
         var state = plan.State;
-        ElectionState[] elections = name == Ordinary
-            ? [.. state.Elections.Values.Where(election => state.FindPartition(election.Name) is null)]
-            : [.. state.PartitionSets.GetValueOrDefault(name)?.Partitions.Select(partition => state.Elections[partition.Election]) ?? []];
+        ElectionState[] elections = state.PartitionSets.TryGetValue(name, out var set)
+            ? [.. set.Partitions.Select(partition => state.Elections[partition.Election])]
+            : [.. state.Elections.Values.Where(election => state.BalanceScopeOf(election.Name) == name)];
 
         // A leadership that is being handed over already counts for its target.
         LeadershipPlacement[] placements =

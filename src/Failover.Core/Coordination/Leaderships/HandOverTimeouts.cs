@@ -1,6 +1,7 @@
 using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Leaderships;
 
@@ -17,7 +18,7 @@ internal sealed class HandOverTimeouts(TermContext context)
             var own = _stopTimeoutsMs[session] = _stopTimeoutsMs.GetValueOrDefault(session) ?? [];
             if (own.Count < MemberLimits.Elections)
             {
-                own[registration.Election] = registration.StopTimeoutMs!.Value;
+                own[NameOf(registration.Election)] = registration.StopTimeoutMs!.Value;
             }
         }
     }
@@ -37,11 +38,14 @@ internal sealed class HandOverTimeouts(TermContext context)
             return minimum;
         }
 
-        var name = context.State.FindPartition(election.Name)?.Set ?? election.Name;
+        var name = context.State.FindPartition(election.Name)?.Set ?? NameOf(election.Name);
         var stop = TimeSpan.FromMilliseconds(_stopTimeoutsMs.GetValueOrDefault(leader)?.GetValueOrDefault(name) ?? 0);
         var own = context.Settings.LeaseRules;
         var expiry = (context.State.Find(leader)?.Lease ?? own).ExpiryTimeFor(own);
         var end = handOver.Force ? context.Settings.ForceDelay + expiry : stop > expiry ? stop : expiry;
         return end > minimum / 2 ? end + (minimum / 2) : minimum;
     }
+
+    /// <summary>The elections of a group share their options, so they need only one entry.</summary>
+    private static string NameOf(string election) => NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : election;
 }

@@ -46,6 +46,8 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>Removes the positions of a non-voting member that has left and may never return.</summary>
     public void Forget(string member) => ForgetPositions((_, owner) => owner == member);
 
+    public void ForgetPosition(string election, string member) => _positions.Remove((election, member));
+
     /// <summary>Removes the positions that match a condition on their election and member.</summary>
     public void ForgetPositions(Func<string, string, bool> isObsolete)
     {

@@ -4,15 +4,15 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Decides whether the cluster may enter <see cref="DataFormat.Latest"/>, because a member stops at a log command that it does not know.
+/// Decides whether the cluster may enter a <see cref="DataFormat"/>, because a member stops at a log command that it does not know.
 /// Members that are down do not prevent it; they are rejected when they return with an earlier release.
 /// </summary>
 internal static class FormatGate
 {
     /// <summary>Returns whether to wait for members to reconnect, and otherwise why the format cannot be used, or null.</summary>
-    public static (bool MustWait, string? Rejection) Check(TermContext context, ClusterState state)
+    public static (bool MustWait, string? Rejection) Check(TermContext context, ClusterState state, int format = DataFormat.WithRemovals)
     {
-        if (state.Format >= DataFormat.Latest)
+        if (state.Format >= format)
         {
             return (false, null);
         }
@@ -23,10 +23,10 @@ internal static class FormatGate
             return (true, null);
         }
 
-        var older = context.Links.All.Where(link => link.MaxFormat < DataFormat.Latest).Select(link => link.Id.Member);
+        var older = context.Links.All.Where(link => link.MaxFormat < format).Select(link => link.Id.Member);
         if (older.Distinct().Order(StringComparer.Ordinal).ToArray() is [_, ..] names)
         {
-            return (false, DataFormat.DescribeOlder(names));
+            return (false, DataFormat.DescribeOlder(names, format));
         }
 
         // The voters that commit the entry must be able to apply it, and one without a session may run any release.

@@ -55,6 +55,14 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
         }
     }
 
+    /// <summary>Drops a registration that is queued or rejected, because the member has left the election.</summary>
+    public void Withdraw(SessionId session, string election)
+    {
+        _registrations.GetValueOrDefault(session)?.Remove(election);
+        _blocked.GetValueOrDefault(session)?.Remove(election);
+        rejections.Clear(session, election);
+    }
+
     /// <summary>Queues the rejected registrations again, because a removal may have freed a name or made room.</summary>
     public void RetryRejected()
     {
@@ -140,7 +148,7 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
     }
 
     public static bool IsWellFormed(Registration registration) =>
-        NameSyntax.IsValid(registration.Election)
+        NameSyntax.IsValidElection(registration.Election)
         && registration.Policy.Name.Length <= NameSyntax.MaxLength
         && registration.Policy.WithinLabel is not { Length: > NameSyntax.MaxLength };
 
@@ -193,7 +201,7 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
         if (state.Elections.Count + created.Count >= MemberLimits.Elections)
         {
             return $"this cluster has {MemberLimits.Elections} elections, which is the limit; " +
-                "remove obsolete ones with 'failover remove-election'";
+                "leave obsolete ones, or remove them with 'failover remove-election'";
         }
 
         created.Add(name);

@@ -64,7 +64,7 @@ internal sealed class PartitionAdmission(TermContext context, NameIndex names, R
                 var (mustWait, rejection) = Check(plan.State, registration);
                 if (rejection is null && !mustWait)
                 {
-                    plan.Add(new Command.RaiseFormat(DataFormat.Latest));
+                    plan.Add(new Command.RaiseFormat(DataFormat.WithRemovals));
                     plan.Add(new Command.RegisterPartitions(key.Session, registration));
                     room -= registration.Count;
                 }

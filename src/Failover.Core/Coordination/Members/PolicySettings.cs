@@ -16,6 +16,8 @@ internal sealed class PolicySettings(
     /// </summary>
     private object? _checkedMembers;
 
+    private ElectionTable _checkedElections = ElectionTable.Empty;
+
     /// <summary>Whether a configured policy is applied only in part, because a member does not support the latest data format.</summary>
     private bool _awaitsFormat;
 
@@ -29,6 +31,17 @@ internal sealed class PolicySettings(
             (_awaitsFormat, _checkedMembers) = (false, null);
         }
 
+        if (plan.State.Format >= DataFormat.WithGroups)
+        {
+            // Joins and leaves are frequent, so only the elections that they have changed are examined.
+            var changed = plan.State.Elections.FindChanged(_checkedElections);
+            _checkedElections = plan.State.Elections;
+            if (changed.Any(name => _checkedElections.TryGetValue(name, out var election) && FindChange(plan.State, election) is not null))
+            {
+                Invalidate();
+            }
+        }
+
         // A member that leaves may be the last one that disagreed.
         var isUpToDate = ReferenceEquals(_checkedMembers, plan.State.Members)
             && _deferred.TrueForAll(name => plan.State.Elections.TryGetValue(name, out var election) && MustKeepPolicy(election));
@@ -40,21 +53,29 @@ internal sealed class PolicySettings(
         Invalidate();
         _deferred.Clear();
         var planned = plan.Count;
-        foreach (var election in plan.State.Elections.Values.Where(election => !election.IsPolicySetByOperator))
+        foreach (var election in plan.State.Elections.Values)
         {
             if (plan.IsFull)
             {
                 return;
             }
 
-            if (ConfiguredPolicy.Of(plan.State, election) is { ConfiguredOtherwise: [] } configured && configured.Policy != election.Policy)
+            if (FindChange(plan.State, election) is { } configured)
             {
-                Apply(plan, election, configured.Policy);
+                Apply(plan, election, configured);
             }
         }
 
         _checkedMembers = plan.Count == planned ? plan.State.Members : null;
     }
+
+    /// <summary>Returns the policy on which the candidates agree, or null if it is in effect or does not apply.</summary>
+    private static PromotionPolicy? FindChange(ClusterState state, ElectionState election) =>
+        !election.IsPolicySetByOperator
+        && ConfiguredPolicy.Of(state, election) is { ConfiguredOtherwise: [] } configured
+        && configured.Policy != election.Policy
+            ? configured.Policy
+            : null;
 
     /// <summary>An unresponsive leader may have failed together with a member whose session was closed first.</summary>
     private bool MustKeepPolicy(ElectionState election) => election.Leader is { } leader
@@ -74,13 +95,13 @@ internal sealed class PolicySettings(
             _awaitsFormat = _awaitsFormat || FormatGate.Check(context, plan.State) is not (false, null);
             if (!_awaitsFormat)
             {
-                plan.Add(new Command.RaiseFormat(DataFormat.Latest));
+                plan.Add(new Command.RaiseFormat(DataFormat.WithRemovals));
             }
         }
 
         if (configured.InFormat(plan.State.Format) is var supported && supported != election.Policy)
         {
-            plan.Add(Change(election, supported));
+            plan.Add(Change(plan.State, election, supported));
         }
     }
 
@@ -88,10 +109,11 @@ internal sealed class PolicySettings(
     private bool HasEveryMemberRegistered(ClusterState state) => context.Voters.All(
         member => state.SessionOf(member) is { } session && context.Links.Of(session.Id) is { HasRegistered: true });
 
-    private static Command.ChangePolicy Change(ElectionState election, PromotionPolicy policy)
+    private static Command.ChangePolicy Change(ClusterState state, ElectionState election, PromotionPolicy policy)
     {
-        var by = new OperatorNote(
-            "settings", "every member is configured so", $"settings-{election.Name}-{election.PolicyRevision}", OperatorNote.Application);
+        // An election that is created again repeats its revisions, and a repeated key would have no effect.
+        var key = $"settings-{election.Name}-{election.PolicyRevision}{(state.LastRemovedTerm > 0 ? $"-{state.LastRemovedTerm}" : "")}";
+        var by = new OperatorNote("settings", "every member is configured so", key, OperatorNote.Application);
         return new Command.ChangePolicy(election.Name, policy, by) { ExpectedRevision = election.PolicyRevision, FollowsSettings = true };
     }
 }

@@ -36,7 +36,19 @@ internal sealed class RegistrationQueue
     public bool TryTake([NotNullWhen(true)] out Registration? registration)
     {
         registration = null;
-        return _order.TryDequeue(out var election) && _waiting.Remove(election, out registration);
+        while (registration is null && _order.TryDequeue(out var election))
+        {
+            _waiting.Remove(election, out registration);
+        }
+
+        return registration is not null;
+    }
+
+    /// <summary>Drops a registration. One that was proposed may still reach the log, but is not proposed again.</summary>
+    public void Remove(string election)
+    {
+        _waiting.Remove(election);
+        _planned.Remove(election);
     }
 
     /// <summary>Records that a dequeued registration is about to be proposed.</summary>

@@ -23,7 +23,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
 
         return command switch
         {
-            OperatorCommand.SetPolicy c when c.Policy.InFormat(state.Format) != c.Policy => SetPolicyInLatestFormat(state, c),
+            OperatorCommand.SetPolicy c when c.Policy.InFormat(state.Format) != c.Policy => SetPolicyInFormat3(state, c),
             _ when command.ForLog() is { } known => [known],
             OperatorCommand.Approve c => Approve(state, c) is { } approval ? [approval] : [],
             OperatorCommand.PromoteMember c => Promote(state, c),
@@ -212,7 +212,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         return candidates.AwaitsReconnections(state, election) ? null : Refuse(command, OperatorOutcome.Conflict, refusal);
     }
 
-    private Command[] SetPolicyInLatestFormat(ClusterState state, OperatorCommand.SetPolicy command) =>
+    private Command[] SetPolicyInFormat3(ClusterState state, OperatorCommand.SetPolicy command) =>
         FormatGate.Check(context, state) switch
         {
             // A command that will be rejected as stale must not change the format.
@@ -220,7 +220,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
                 [command.ForLog()],
             (true, _) => [],
             (_, { } rejection) => [Refuse(command, OperatorOutcome.Conflict, rejection)],
-            _ => [new Command.RaiseFormat(DataFormat.Latest), command.ForLog()],
+            _ => [new Command.RaiseFormat(DataFormat.WithRemovals), command.ForLog()],
         };
 
     private string? WhyNoHandOver(ClusterState state, ElectionState election, string? target, OperatorNote by)

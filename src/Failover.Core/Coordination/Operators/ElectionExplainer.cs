@@ -25,7 +25,7 @@ internal sealed class ElectionExplainer(
     {
         var mayWait = link.Queries.Count < MemberLimits.Queries
             && query.Key.Length <= CommandLimits.Key
-            && NameSyntax.IsValid(query.Election);
+            && NameSyntax.IsValidElection(query.Election);
         if (mayWait && query.Index > context.State.Index)
         {
             link.Queries.Add(query);

@@ -17,12 +17,12 @@ internal static class ElectionRemoval
 
         var removal = new Command.Remove(command.Election, command.By);
         return mustWait ? []
-            : state.Format >= DataFormat.Latest ? [removal]
-            : [new Command.RaiseFormat(DataFormat.Latest), removal with { Remark = DescribeRaise(context, state) }];
+            : state.Format >= DataFormat.WithRemovals ? [removal]
+            : [new Command.RaiseFormat(DataFormat.WithRemovals), removal with { Remark = DescribeRaise(context, state) }];
     }
 
     private static string DescribeRaise(TermContext context, ClusterState state) =>
-        $"this begins data format {DataFormat.Latest}, which cannot be undone: releases before 1.0 can no longer join the cluster or "
+        $"this begins data format {DataFormat.WithRemovals}, which cannot be undone: releases before 1.0 can no longer join the cluster or "
         + "open its data directories"
         + (FormatGate.FindAbsentVoters(context, state) is [_, ..] absent
             ? $"; not connected, and unable to return without an upgrade if older: {OperatorRules.List(absent)}"

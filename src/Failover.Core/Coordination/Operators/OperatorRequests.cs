@@ -73,7 +73,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
     {
         var command = pending.Command;
         var commands = Translate(state, pending).ToArray();
-        if (commands is [] && command.NeedsLatestFormat)
+        if (commands is [] && command.NeedsFormat3)
         {
             return null;
         }

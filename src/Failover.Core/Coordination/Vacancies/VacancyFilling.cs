@@ -111,9 +111,12 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     private bool IsSettling(ClusterState state, ElectionState election, Ranking ranking)
     {
         var isPartition = state.FindPartition(election.Name) is not null;
-        if (election.Term > 0)
+
+        // A new election of a group gets a leader at once, because its application is waiting. Balancing evens out the result.
+        var isInGroup = NameSyntax.GroupOf(election.Name) is not null;
+        if (election.Term > 0 || isInGroup)
         {
-            return candidates.AwaitsReconnections(state, election) || (isPartition && IsRestarting(election, ranking));
+            return candidates.AwaitsReconnections(state, election) || ((isPartition || isInGroup) && IsRestarting(election, ranking));
         }
 
         // The first member to register would otherwise get all partitions.

@@ -47,11 +47,13 @@ internal sealed class AlertWatch(TimeSpan delay)
 
         _lostAfter = null;
         var isSender = status.Coordinator == status.Member;
+        var sets = ElectionSets.SummarizeAll(status.Elections);
+        var single = status.Elections.Where(election => ElectionSets.NameOf(election) is null);
         return
         [
-            .. Resolve(status, isSender, now),
-            .. Track(status.Elections.SelectMany(election => election.Partition is null ? Find(status, election) : []), isSender, now),
-            .. Track(_sets.Find(status), isSender, now),
+            .. Resolve(status, sets, isSender, now),
+            .. Track(single.SelectMany(election => Find(status, election)), isSender, now),
+            .. Track(_sets.Find(status, sets), isSender, now),
         ];
     }
 
@@ -83,10 +85,10 @@ internal sealed class AlertWatch(TimeSpan delay)
     }
 
     /// <summary>Removes resolved alerts and returns a resolution for those that had become due.</summary>
-    private IEnumerable<Alert> Resolve(ClusterStatus status, bool isSender, TimeSpan now)
+    private IEnumerable<Alert> Resolve(ClusterStatus status, IReadOnlyList<PartitionSetStatus> sets, bool isSender, TimeSpan now)
     {
         var elections = status.Elections.ToDictionary(election => election.Name);
-        var incomplete = status.PartitionSets.Where(set => set.Led < set.Count).Select(set => set.Name).ToHashSet<string?>();
+        var incomplete = sets.Where(set => set.Led < set.Count).Select(set => set.Name).ToHashSet<string?>();
         var resolved = _active.Values
             .Where(active => active.Alert.Election is not { } election || elections.GetValueOrDefault(election) is not { Leader: null })
             .Where(active => !incomplete.Contains(active.Alert.Election))
@@ -103,7 +105,7 @@ internal sealed class AlertWatch(TimeSpan delay)
             if (reported.Length > 0 && (isSender || ended.Key is null))
             {
                 yield return CreateResolution(
-                    status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, reported);
+                    status, sets, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, reported);
             }
         }
     }
@@ -148,12 +150,13 @@ internal sealed class AlertWatch(TimeSpan delay)
         $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} for {ConfigurationProblems.Show(delay)}. " +
         "Elections have no leader without a majority.");
 
-    private static Alert CreateResolution(ClusterStatus status, ElectionStatus? election, string? name, string[] reported)
+    private static Alert CreateResolution(
+        ClusterStatus status, IReadOnlyList<PartitionSetStatus> sets, ElectionStatus? election, string? name, string[] reported)
     {
         var (what, text) = (name, election?.Leader) switch
         {
             (null, _) => (Alert.MajorityAgain, $"{status.Member} is connected to a majority of cluster {status.ClusterId} again."),
-            _ when status.PartitionSets.FirstOrDefault(set => set.Name == name) is { } set =>
+            _ when sets.FirstOrDefault(set => set.Name == name) is { } set =>
                 (Alert.LeadsAgain, $"{name}: {set.Describe()}."),
             (_, null) => (Alert.LeadsAgain, $"Election {name} no longer exists."),
             (_, { } leader) => (Alert.LeadsAgain, $"{leader.Member} leads {name} again, in term {election!.Term}."),

@@ -44,6 +44,13 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         return this;
     }
 
+    /// <summary>See <see cref="FailoverBuilderExtensions.AddElectionGroup"/>.</summary>
+    public void AddElectionGroup(string name, Action<ElectionOptions>? configure)
+    {
+        Registrations.AddElection(name, configure, isGroup: true);
+        Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetKey());
+    }
+
     /// <summary>See <see cref="FailoverBuilderExtensions.AddPartitionedLeaderService"/>.</summary>
     public void AddPartitionedLeaderService<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>(
         PartitionSet set, Action<ElectionOptions>? configure)
@@ -59,7 +66,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         Add(Registrations.LeaderServices, use);
         Registrations.PartitionSets.TryAdd(set.Name, set);
         Registrations.AddElection(set.Name, configure);
-        Services.TryAddScoped(provider => provider.GetRequiredService<PartitionScope>().Get());
+        Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetPartition());
         Services.TryAddScoped<TService>();
         foreach (var partition in set.Partitions)
         {

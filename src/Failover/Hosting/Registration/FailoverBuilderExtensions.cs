@@ -46,6 +46,28 @@ public static class FailoverBuilderExtensions
     }
 
     /// <summary>
+    /// Declares a group of elections that the application joins and leaves while it runs, through <see cref="IElectionGroups"/>. Leader
+    /// services and handlers that are added under the group's name apply to each of its elections.
+    /// </summary>
+    /// <remarks>
+    /// A leader service receives its <see cref="ElectionKey"/> through constructor injection. Every member of the cluster must run a
+    /// release that supports election groups.
+    /// </remarks>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
+    /// <param name="name">The group's name: 1 to 32 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>.</param>
+    /// <param name="configure">
+    /// An optional delegate that sets defaults for all elections of the group. The <c>Elections:{name}</c> configuration section overrides
+    /// them.
+    /// </param>
+    /// <exception cref="ArgumentException">The name is invalid.</exception>
+    public static IFailoverBuilder AddElectionGroup(this IFailoverBuilder builder, string name, Action<ElectionOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        FailoverServices.GetOrAdd(builder.Services).AddElectionGroup(name, configure);
+        return builder;
+    }
+
+    /// <summary>
     /// Runs one instance of a leader service for each partition of a set, and spreads the partitions evenly over the members. The service
     /// receives its <see cref="PartitionInfo"/> through constructor injection.
     /// </summary>

@@ -8,6 +8,7 @@ using Failover.Leaderships;
 using Failover.Leases;
 using Failover.Membership;
 using Failover.Operations;
+using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -80,7 +81,7 @@ internal static class FailoverServices
         var options = provider.GetRequiredService<IOptions<FailoverOptions>>().Value;
         var environment = provider.GetService<IHostEnvironment>();
         var application = environment?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName;
-        return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets)
+        return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets, registrations.Groups)
         {
             Advice = [.. ConfigurationAdvice.For(options, registrations, environment)],
             PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
@@ -157,9 +158,11 @@ internal static class FailoverServices
         services.AddSingleton(new HostOwner());
         services.AddSingleton(provider => new HostStart(
             provider.GetRequiredService<HostOwner>(), Clock(provider), Logger(provider, LogCategories.HostStart)));
-        services.AddScoped<PartitionScope>();
+        services.AddScoped<ElectionScope>();
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
+        services.AddSingleton<ElectionGroups>();
+        services.AddSingleton<IElectionGroups>(provider => provider.GetRequiredService<ElectionGroups>());
         services.AddSingleton<ILeaderElectionFactory>(provider => provider.GetRequiredService<ElectionRegistry>());
         services.AddKeyedSingleton<ILeaderElection>(KeyedService.AnyKey, FindElection);
         services.TryAddSingleton<ILeaderElection>(provider => provider.GetRequiredService<ElectionRegistry>().Only);
@@ -187,6 +190,12 @@ internal static class FailoverServices
 
     /// <summary>The factory of keyed <see cref="ILeaderElection"/> services.</summary>
     public static ILeaderElection FindElection(IServiceProvider provider, object? key) =>
-        provider.GetRequiredService<ILeaderElectionFactory>().Get(
-            key as string ?? throw new ArgumentException("An ILeaderElection key must be a string: the election's name.", nameof(key)));
+        provider.GetRequiredService<ILeaderElectionFactory>().Get(key switch
+        {
+            // The container would keep the instance after the member has left the election.
+            string name when NameSyntax.GroupOf(name) is not null => throw new ArgumentException(
+                $"'{name}' belongs to an election group, so it is not a keyed service. Use IElectionGroups.", nameof(key)),
+            string name => name,
+            _ => throw new ArgumentException("An ILeaderElection key must be a string: the election's name.", nameof(key)),
+        });
 }

@@ -47,7 +47,7 @@ internal sealed class ShutdownSequence(
     {
         logger.Stopping(elections.Elections.Count(election => election.IsLeader));
         var started = timeProvider.GetTimestamp();
-        var releases = elections.Elections.ToDictionary(election => election.Name, election => election.ReleaseForShutdown());
+        var releases = elections.Elections.ToDictionary(election => election, election => election.ReleaseForShutdown());
         try
         {
             await Task.WhenAll(releases.Values).WaitAsync(budget.HandOver, timeProvider, cancellationToken).ConfigureAwait(false);
@@ -55,7 +55,7 @@ internal sealed class ShutdownSequence(
         }
         catch (Exception error) when (error is TimeoutException or OperationCanceledException)
         {
-            var names = releases.Where(release => !release.Value.IsCompleted).Select(release => release.Key);
+            var names = releases.Where(release => !release.Value.IsCompleted).Select(release => release.Key.Name);
             logger.StopTimedOut(string.Join(", ", names), timeProvider.GetElapsedTime(started).TotalSeconds, budget.Host.TotalSeconds);
             return false;
         }

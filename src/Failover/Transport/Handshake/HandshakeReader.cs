@@ -35,8 +35,8 @@ internal static class HandshakeReader
 
         if (!own.Overlaps(header.Versions))
         {
-            var fix = own == ProtocolVersions.WithFormat3 && header.Versions.Highest < own.Lowest
-                ? "The cluster uses data format 3, so upgrade the peer"
+            var fix = own.Lowest > ProtocolVersions.Current.Lowest && header.Versions.Highest < own.Lowest
+                ? $"The cluster uses data format {own.Lowest}, so upgrade the peer"
                 : "Stop all members, then start them all on the same release";
             throw new HandshakeException(
                 $"the peer uses protocol {header.Versions}, but this process uses {own}, so their releases cannot form a cluster. " +

@@ -82,18 +82,19 @@ function setRows(set, { outage }) {
   const { elections, led, requests } = set.totals;
   const leaders = Object.entries(set.leaders).map(([member, number]) => `${member} ${number}`);
   const more = leaders.length > MAX_LEADERS ? ` and ${count(leaders.length - MAX_LEADERS, 'other member')}` : '';
+  const isGroup = set.name.endsWith('~*');
   return h('tbody', { 'data-key': `set:${set.name}`, class: 'set' },
     h('tr', { class: 'summary', 'data-do': 'expand', 'data-name': set.name },
       cell('select'),
-      nameCell(set.name, set.isExpanded, h('span', { class: 'aside' }, count(elections, 'partition'))),
+      nameCell(set.name, set.isExpanded, h('span', { class: 'aside' }, count(elections, isGroup ? 'election' : 'partition'))),
       cell('state', stateBadge(set.condition)),
       h('td', { class: 'leader', colspan: 4, title: leaders.join(', ') },
         h('strong', null, `${figure(led)} of ${figure(elections)} led`),
         leaders.length > 0 ? ['; ', bdi(leaders.slice(0, MAX_LEADERS).join(', ')), more] : null),
       cell('timeline', meter(led, elections)),
       cell('action', requests > 0
-        ? h('button', { type: 'button', class: 'good', 'data-key': 'review', 'data-do': 'show-requests', 'data-name': set.name }, `Show ${count(requests, 'request')}`)
-        : led === 0 || set.isExpanded
+        ? h('button', { type: 'button', class: 'good', 'data-key': 'review', 'data-do': 'show-requests', 'data-name': set.name.replace('*', '') }, `Show ${count(requests, 'request')}`)
+        : !isGroup && (led === 0 || set.isExpanded)
           ? h('button', { type: 'button', class: 'danger', ...forSet(set.name, Boolean(outage)), 'data-key': 'remove', 'data-act': 'remove', 'data-set': set.name, 'aria-label': `Remove ${set.name}` }, 'Remove')
           : null)));
 }

@@ -1,6 +1,6 @@
 // What the page shows, in the part of its address behind '#': so it survives a reload, and the move to another member.
 
-const NAME = /^[A-Za-z0-9._-]{1,100}$/;
+const NAME = /^[A-Za-z0-9._~-]{1,100}$/;
 
 // The syntax and the default of each value.
 const FIELDS = {

@@ -1,0 +1,55 @@
+namespace Failover;
+
+/// <summary>
+/// Joins and leaves elections while the host runs, in groups that were declared with <c>AddElectionGroup</c>. Thread-safe.
+/// </summary>
+/// <remarks>
+/// While this member has a session, a call completes when the cluster has recorded the change. Without one, such as before the host has
+/// started, it does not wait, and the change is sent later. A host that is stopping leaves nothing, so its elections remain.
+/// </remarks>
+public interface IElectionGroups
+{
+    /// <summary>Makes this member a candidate of the election with the specified key, and creates the election if it is new.</summary>
+    /// <param name="group">The name of the group.</param>
+    /// <param name="key">The key; see <see cref="ElectionKey"/>.</param>
+    /// <param name="cancellationToken">Cancels the wait, but does not undo the join.</param>
+    /// <returns>The candidacy. Until it is left, every call returns the same instance, and disposing it once leaves.</returns>
+    /// <exception cref="ArgumentException">The group is unknown, or the key is invalid.</exception>
+    /// <exception cref="FailoverException">The cluster has reached its limit of elections. This member has not joined.</exception>
+    /// <exception cref="OperationCanceledException">The wait was cancelled, or the host is stopping.</exception>
+    Task<ICandidacy> JoinAsync(string group, string key, CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Withdraws from an election, stops its leader services and releases its leadership. The election disappears if no running member is
+    /// a candidate any more. Does nothing if this member has not joined it.
+    /// </summary>
+    /// <param name="group">The name of the group.</param>
+    /// <param name="key">The key.</param>
+    /// <param name="cancellationToken">Cancels the wait, but does not undo the leave.</param>
+    /// <remarks>A leader service that leaves its own election does not wait for itself to stop.</remarks>
+    /// <exception cref="ArgumentException">The group is unknown, or the key is invalid.</exception>
+    Task LeaveAsync(string group, string key, CancellationToken cancellationToken = default);
+
+    /// <summary>Joins the elections with the specified keys, and leaves all others of the group.</summary>
+    /// <param name="group">The name of the group.</param>
+    /// <param name="keys">The keys. Duplicates are ignored.</param>
+    /// <param name="cancellationToken">Cancels the wait, but does not undo the changes.</param>
+    /// <exception cref="ArgumentException">The group is unknown, or a key is invalid. Nothing has changed.</exception>
+    /// <exception cref="FailoverException">
+    /// The cluster has reached its limit of elections. The keys that did not fit are not joined, and all other changes are made. If this
+    /// member's keys alone exceed the limit, nothing has changed.
+    /// </exception>
+    /// <exception cref="OperationCanceledException">The wait was cancelled, or the host is stopping.</exception>
+    Task SetAsync(string group, IEnumerable<string> keys, CancellationToken cancellationToken = default);
+
+    /// <summary>Returns the candidacy with the specified key, or null if this member has not joined that election.</summary>
+    /// <param name="group">The name of the group.</param>
+    /// <param name="key">The key.</param>
+    /// <exception cref="ArgumentException">The group is unknown, or the key is invalid.</exception>
+    ICandidacy? Find(string group, string key);
+
+    /// <summary>Returns this member's candidacies in a group, ordered by key.</summary>
+    /// <param name="group">The name of the group.</param>
+    /// <exception cref="ArgumentException">The group is unknown.</exception>
+    IReadOnlyList<ICandidacy> GetJoined(string group);
+}
