@@ -48,7 +48,9 @@ public sealed class MutantTests(ITestOutputHelper output)
     public void Every_bug_still_fits_the_core() => Assert.Empty(Mutations.Stale);
 
     private static InvariantViolation? Run(ulong seed, string bug) =>
-        Mutations.InRecovery.Contains(bug) ? RecoveryRun.Run(seed) : Scenario.Of(seed).Run().Violation;
+        Mutations.InRecovery.Contains(bug) ? RecoveryRun.Run(seed)
+        : bug.StartsWith("groups:", StringComparison.Ordinal) ? GroupRun.Run(seed, new Coverage())
+        : Scenario.Of(seed).Run().Violation;
 
     /// <summary>A seed that also fails without the bug is no evidence for it.</summary>
     private static bool HoldsWithoutBug(ulong seed, string bug)

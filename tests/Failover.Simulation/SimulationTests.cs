@@ -158,6 +158,22 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Elections_of_a_group_come_and_go_with_their_candidates()
+    {
+        var (from, seeds) = (FromEnvironment("FAILOVER_SIM_FROM", 1), FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 20);
+        var coverage = new Coverage();
+        for (var seed = from; seed < from + seeds; seed++)
+        {
+            var violation = GroupRun.Run((ulong)seed, coverage);
+            Assert.True(violation is null, $"Seed {seed}: {violation?.Message}");
+        }
+
+        Assert.All(
+            ["led again after the last leave", "left by the last candidate", "left while the other candidates were down"],
+            mark => Assert.True(coverage[mark] >= seeds / 2, $"{mark}: {coverage[mark]} times"));
+    }
+
+    [Fact]
     public void A_seed_replays_bit_for_bit()
     {
         for (ulong seed = 1; seed <= 10; seed++)

@@ -57,7 +57,7 @@ internal sealed class AgreementCheck(World world) : Check(world, "agreement")
             }
 
             hash.Add(election.History.Length);
-            hash.Add((election.Policy, election.PolicyRevision, election.IsPolicySetByOperator, election.IsForced));
+            hash.Add((election.Policy, election.PolicyRevision, election.IsPolicySetByOperator, election.IsForced, election.IsAbandoned));
             hash.Add((election.Request?.Number, election.Request?.Revision, election.Request?.Candidate, election.Request?.EvidenceDigest));
             hash.Add((election.Request?.IsEscalated, election.Request?.IsTimedOut, election.Request?.ApprovalsNeeded));
             foreach (var approval in election.Request?.Approvals ?? [])

@@ -29,6 +29,11 @@ internal abstract class Check(World world, string invariant)
     {
     }
 
+    /// <summary>A member sends a message to the coordinator.</summary>
+    public virtual void Sent(MemberProcess process, SessionMessage message)
+    {
+    }
+
     public virtual void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands)
     {
     }

@@ -24,7 +24,7 @@ internal sealed class History
                 new EventsCheck(world),
                 new RecoveryCheck(world),
             ]
-            : world.Settings.Removes
+            : world.Settings.Removes || world.Settings.HasGroup
             ?
             [
                 new OneLeaderCheck(world),
@@ -34,7 +34,7 @@ internal sealed class History
                 new AtMostOnceCheck(world),
                 new NoGhostCheck(world),
                 new EventsCheck(world),
-                new RemovalCheck(world),
+                world.Settings.HasGroup ? new GroupCheck(world) : new RemovalCheck(world),
             ]
             :
             [
@@ -84,6 +84,8 @@ internal sealed class History
 
     /// <summary>A member was recovered, which starts another history.</summary>
     public void Recovered(Host host, ClusterState state) => Notify(check => check.Recovered(host, state));
+
+    public void Sent(MemberProcess process, SessionMessage message) => Notify(check => check.Sent(process, message));
 
     public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) =>
         Notify(check => check.Proposed(coordinator, commands));

@@ -7,7 +7,31 @@ internal sealed class Application(MemberProcess process, Prng random)
 {
     private readonly SortedDictionary<string, (long Term, bool IsReleasing)> _services = new(StringComparer.Ordinal);
 
+    /// <summary>The elections of the group that this process wants to lead.</summary>
+    public SortedSet<string> Joined { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The elections that this process has left at any time.</summary>
+    public HashSet<string> EverLeft { get; } = [];
+
+    /// <summary>Whether it has declared its keys, and thereby left all others.</summary>
+    public bool HasDeclared { get; private set; }
+
     private World World => process.World;
+
+    /// <summary>Joins the elections, and leaves all others of the group.</summary>
+    public void Follow(IReadOnlyCollection<string> wanted, string? declaredGroup)
+    {
+        string[] left = [.. Joined.Except(wanted)];
+        Joined.ExceptWith(left);
+        EverLeft.UnionWith(left);
+        process.Session.Leave(left);
+        process.Session.Join([.. wanted.Where(Joined.Add).Select(name => new Registration(name, 0, PromotionPolicy.Automatic))]);
+        if (declaredGroup is not null)
+        {
+            HasDeclared = true;
+            process.Session.Declare(declaredGroup);
+        }
+    }
 
     public void Began(string election, long term)
     {

@@ -64,6 +64,7 @@ internal sealed class OutputHandler(MemberProcess process)
                 World.Connect(process, connect.Member);
                 break;
             case SessionOutput.Send send:
+                World.History.Sent(process, send.Message);
                 process.Send(send.Channel, send.Message);
                 break;
             case SessionOutput.CloseChannel close:

@@ -22,6 +22,9 @@ internal sealed record WorldSettings
     /// <summary>Whether only the non-voting members are candidates, and half of them wait to be started by a rollout.</summary>
     public bool StartsFirst { get; init; }
 
+    /// <summary>Whether the applications join and leave the elections of a group.</summary>
+    public bool HasGroup { get; init; }
+
     /// <summary>The number of elections. Every member except the witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 

@@ -1,0 +1,183 @@
+using Failover.Simulation.Model;
+
+namespace Failover.Simulation.Checks;
+
+/// <summary>
+/// An election of a group disappears if and only if its last running candidate left deliberately, it has no leader, and no operator's
+/// setting keeps it. A process leads only what it has joined. <see cref="TermsRiseCheck"/> covers the terms of a key that returns.
+/// </summary>
+internal sealed class GroupCheck(World world) : Check(world, "groups")
+{
+    private readonly Dictionary<string, SessionState> _sessions = [];
+    private readonly Dictionary<string, Ledger> _elections = [];
+    private readonly HashSet<string> _retired = [];
+
+    /// <summary>The data format that the commands so far have entered.</summary>
+    private int _format = DataFormat.Initial;
+
+    public override void Sent(MemberProcess process, SessionMessage message)
+    {
+        foreach (var name in (message as SessionMessage.Leave)?.Elections ?? [])
+        {
+            var application = process.Application;
+            Require(
+                !application.Joined.Contains(name) && (application.HasDeclared || application.EverLeft.Contains(name)),
+                $"{process.Host.Member} leaves {name} without its application's request");
+        }
+    }
+
+    public override void Applied(MemberProcess process, AppliedEntry applied)
+    {
+        if (!applied.IsFirst)
+        {
+            return;
+        }
+
+        foreach (var command in applied.Effective)
+        {
+            Follow(command);
+        }
+
+        Require(
+            _elections.Keys.ToHashSet().SetEquals(applied.After.Elections.Keys.Where(IsInGroup)),
+            $"the elections after entry {applied.Index} do not follow from the commands");
+        foreach (var (name, ledger) in _elections)
+        {
+            var candidates = applied.After.Elections[name].Candidates.Keys;
+            Require(candidates.ToHashSet().SetEquals(ledger.Candidates.Keys), $"the candidates of {name} do not follow from the commands");
+        }
+    }
+
+    public override void Beginning(MemberProcess process, string election, long term) => Require(
+        !IsInGroup(election) || process.Application.Joined.Contains(election),
+        $"{process.Host.Member} begins to lead {election}, which it has not joined");
+
+    public override void Finish()
+    {
+        var state = World.Processes.MaxBy(process => process.State.Index)!.State;
+        foreach (var (name, ledger) in _elections)
+        {
+            Require(!ledger.IsAbandoned || ledger.IsPaused || ledger.HasOverride, $"{name} still exists, although its last candidate left");
+        }
+
+        foreach (var process in World.AllHosts.Select(host => host.Process).OfType<MemberProcess>())
+        {
+            var (member, joined) = (process.Host.Member, process.Application.Joined);
+            var registered = state.Elections.Values.Where(election => IsInGroup(election.Name)
+                && election.Candidates.TryGetValue(member, out var candidate)
+                && (candidate.Process == process.Id || process.Application.HasDeclared));
+            Require(joined.SetEquals(registered.Select(election => election.Name)), $"the log disagrees with what {member} has joined");
+            Require(process.Leaderships.Terms.Keys.Where(IsInGroup).All(joined.Contains), $"{member} still leads an election that it left");
+            foreach (var name in joined)
+            {
+                Require(process.Session.IsSettled(name), $"the join of {name} by {member} never completes");
+                Require(World.Processes.Any(other => other.Leaderships.IsHeld(name, out _)), $"{name} has no leader");
+            }
+        }
+    }
+
+    private static bool IsInGroup(string election) => election.Contains('~', StringComparison.Ordinal);
+
+    private void Follow(Command command)
+    {
+        switch (command)
+        {
+            case Command.OpenSession { Session: var session }:
+                EndSession(session.Id.Member);
+                _sessions[session.Id.Member] = session;
+                break;
+            case Command.CloseSession close:
+                EndSession(close.Id.Member);
+                break;
+            case Command.RaiseFormat raise:
+                _format = raise.Format;
+                break;
+            case Command.Register join:
+                foreach (var name in join.Enrolments.Select(item => item.Election).Where(IsInGroup))
+                {
+                    Require(_format == 4, $"{name} is joined in data format {_format}");
+                    var ledger = _elections[name] = _elections.GetValueOrDefault(name) ?? new Ledger();
+                    (ledger.Candidates[join.Id.Member], ledger.IsAbandoned) = (_sessions[join.Id.Member].Process, false);
+                }
+
+                break;
+            case Command.LeaveElections leave:
+                foreach (var name in leave.Elections)
+                {
+                    Leave(_sessions[leave.Id.Member], name);
+                }
+
+                break;
+            case Command.Retire { Election: var name }:
+                Require(
+                    _elections[name] is { IsAbandoned: true, Leader: null, IsPaused: false, HasOverride: false },
+                    $"{name} disappears, but is {_elections[name]}");
+                _elections.Remove(name);
+                _retired.Add(name);
+                break;
+            case Command.Promote promote when _elections.TryGetValue(promote.Election, out var led):
+                led.Leader = promote.Leader.Member;
+                if (_retired.Remove(promote.Election))
+                {
+                    World.Coverage.Mark("led again after the last leave");
+                }
+
+                break;
+            case Command.Vacate vacate when _elections.TryGetValue(vacate.Election, out var vacated):
+                vacated.Leader = null;
+                break;
+            case Command.SetPause pause when _elections.TryGetValue(pause.Election, out var paused):
+                paused.IsPaused = true;
+                break;
+            case Command.ClearPause resume when _elections.TryGetValue(resume.Election, out var resumed):
+                resumed.IsPaused = false;
+                break;
+            case Command.ChangePolicy change when _elections.TryGetValue(change.Election, out var changed):
+                changed.HasOverride = !change.FollowsSettings;
+                break;
+        }
+    }
+
+    private void Leave(SessionState session, string name)
+    {
+        if (_elections.TryGetValue(name, out var ledger)
+            && ledger.Candidates.Remove(session.Id.Member)
+            && !ledger.Candidates.Any(other => _sessions.GetValueOrDefault(other.Key)?.Process == other.Value))
+        {
+            World.Coverage.Mark(ledger.Candidates.Count > 0 ? "left while the other candidates were down" : "left by the last candidate");
+            ledger.Candidates.Clear();
+            ledger.IsAbandoned = true;
+        }
+    }
+
+    private void EndSession(string member)
+    {
+        if (!_sessions.Remove(member, out var session))
+        {
+            return;
+        }
+
+        foreach (var ledger in _elections.Values)
+        {
+            ledger.Leader = ledger.Leader == member ? null : ledger.Leader;
+            if (session.IsJoined)
+            {
+                ledger.Candidates.Remove(member);
+            }
+        }
+    }
+
+    /// <summary>An election as it follows from the effective commands, independently of the core.</summary>
+    private sealed record Ledger
+    {
+        public Dictionary<string, Guid> Candidates { get; } = [];
+
+        public string? Leader { get; set; }
+
+        public bool IsAbandoned { get; set; }
+
+        public bool IsPaused { get; set; }
+
+        public bool HasOverride { get; set; }
+    }
+}

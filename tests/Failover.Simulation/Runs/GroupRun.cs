@@ -1,0 +1,84 @@
+using Failover.Simulation.Engine;
+using Failover.Simulation.Faults;
+using Failover.Simulation.Model;
+
+namespace Failover.Simulation.Runs;
+
+/// <summary>
+/// Under the usual faults, tenants are added to a database and dropped from it. Each application polls the database at its own pace, and
+/// joins and leaves accordingly, while an operator pauses tenants and overrides their policies.
+/// </summary>
+internal static class GroupRun
+{
+    private const string Group = "tenant";
+    private const long Timeout = 12_000_000;
+
+    private static readonly string[] Tenants = [.. Enumerable.Range(1, 6).Select(key => new ElectionKey(Group, $"{key}").Election)];
+
+    /// <summary>Returns the violated invariant, or null.</summary>
+    public static InvariantViolation? Run(ulong seed, Coverage coverage)
+    {
+        var random = new Prng(seed);
+        var settings = WorldSettings.Draw(random) with { HasGroup = true, Witness = -1, Joined = (int)(seed % 3) };
+        var world = new World(settings, ~seed, coverage, trace: false);
+        try
+        {
+            Run(world, new FaultInjector(world, FaultPlan.Draw(settings, random)), declares: seed % 2 == 0);
+            return null;
+        }
+        catch (InvariantViolation violation)
+        {
+            return violation;
+        }
+    }
+
+    private static void Run(World world, FaultInjector injector, bool declares)
+    {
+        var random = world.Random;
+        SortedSet<string> database = new(StringComparer.Ordinal);
+        foreach (var host in world.AllHosts)
+        {
+            world.Scheduler.At(random.Between(0, 500_000), () => world.StartProcess(host));
+            for (var at = 0L; at < FaultPlan.HealsAt + (Timeout / 2); at += random.Between(1_000, 500_000))
+            {
+                world.Scheduler.At(at, () => Poll(host.Process, [.. database], declares));
+            }
+        }
+
+        injector.Schedule();
+        for (var at = 0L; at < FaultPlan.Length; at += random.Between(1_000, 500_000))
+        {
+            var (tenant, visitor) = (random.Pick(Tenants), new ElectionKey(Group, $"at-{at}").Election);
+            world.Scheduler.At(at, () => database.SymmetricExceptWith([tenant, visitor]));
+
+            // This key never returns, so no later join or leave can hide a lost one.
+            world.Scheduler.At(at + random.Between(1_000, 1_000_000), () => database.Remove(visitor));
+        }
+
+        for (var at = 0L; at < FaultPlan.Length; at += random.Between(1_000, 2_000_000))
+        {
+            var command = DrawCommand(random, new OperatorNote("ann", "maintenance", $"tenant-{at}", "password"));
+            var host = random.Pick(world.Hosts);
+            world.Scheduler.At(at, () =>
+            {
+                var process = host.Process;
+                process?.Post(_ => process.Session.Submit(command));
+            });
+        }
+
+        world.Scheduler.RunUntil(FaultPlan.HealsAt);
+        injector.Heal();
+        world.Scheduler.RunUntil(FaultPlan.HealsAt + Timeout);
+        world.History.Finish();
+    }
+
+    private static void Poll(MemberProcess? process, string[] tenants, bool declares) =>
+        process?.Post(_ => process.Application.Follow(tenants, declares ? Group : null));
+
+    private static OperatorCommand DrawCommand(Prng random, OperatorNote by) => random.Below(3) switch
+    {
+        0 => new OperatorCommand.PauseElection(random.Pick(Tenants), random.Between(1_000, 3_000), by),
+        1 => new OperatorCommand.SetPolicy(random.Pick(Tenants[..2]), PromotionPolicy.Automatic, by),
+        _ => new OperatorCommand.SetPolicy(random.Pick(Tenants[..2]), PromotionPolicy.Automatic, by) { FollowsSettings = true },
+    };
+}
