@@ -7,6 +7,8 @@ using Failover.Benchmarks.Compared.Members;
 //   [RUNS [SYSTEM...]]
 // The systems are dotnext, etcd, postgres, postgres-watched and akka; the default is all. NAME=PROGRAM adds another build of
 // Failover.Benchmarks.dll. etcd and PostgreSQL are skipped unless they are installed (Debian: etcd-server, postgresql).
+//   joins [RUNS]
+// Compares the time from joining a new election until leading it with etcd's campaign on a new key.
 // The suite starts this same program as its members.
 switch (args)
 {
@@ -30,6 +32,12 @@ switch (args)
 if (OperatingSystem.IsWindows())
 {
     Console.Error.WriteLine("The benchmark sends POSIX signals, so it runs on Linux and macOS.");
+    return;
+}
+
+if (args is ["joins", .. var count])
+{
+    await JoinSuite.RunAsync(count is [var joins] ? int.Parse(joins, CultureInfo.InvariantCulture) : 500);
     return;
 }
 

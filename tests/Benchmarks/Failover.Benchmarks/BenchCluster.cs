@@ -22,6 +22,9 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
 
     public IEnumerable<MemberProcess> Members => _members.Values;
 
+    /// <summary>The voters' cluster addresses.</summary>
+    public IEnumerable<string> Addresses => _ports.Select(port => $"127.0.0.1:{port.Number}");
+
     public MemberProcess Member(string name) => _members[name];
 
     /// <summary>Connects to a member, to observe when the kernel closes its connections.</summary>

@@ -2,13 +2,16 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks.Compared.Servers;
 
-/// <summary>One etcd server on loopback, with its defaults.</summary>
-internal sealed class EtcdServer(ServerProcess process, string address, ReservedPort[] ports) : IAsyncDisposable
+/// <summary>An etcd cluster on loopback, with its defaults.</summary>
+internal sealed class EtcdServer(ServerProcess[] processes, ReservedPort[] clients, ReservedPort[] peers) : IAsyncDisposable
 {
-    public string Address => address;
+    /// <summary>The client address of the first server.</summary>
+    public string Address => Addresses[0];
+
+    public IReadOnlyList<string> Addresses => [.. clients.Select(UrlOf)];
 
     /// <summary>Prints a notice and returns null if etcd is not installed.</summary>
-    public static async Task<EtcdServer?> TryStartAsync(string directory)
+    public static async Task<EtcdServer?> TryStartAsync(string directory, int size = 1)
     {
         if (ServerProcess.Find("etcd") is not { } program)
         {
@@ -16,22 +19,30 @@ internal sealed class EtcdServer(ServerProcess process, string address, Reserved
             return null;
         }
 
-        ReservedPort[] ports = [new(), new()];
-        var (clients, peers) = ($"http://127.0.0.1:{ports[0].Number}", $"http://127.0.0.1:{ports[1].Number}");
-        var process = await ServerProcess.StartAsync(
-            ports[0].Number,
+        ReservedPort[] clients = [.. Enumerable.Range(0, size).Select(_ => new ReservedPort())];
+        ReservedPort[] peers = [.. Enumerable.Range(0, size).Select(_ => new ReservedPort())];
+        var cluster = string.Join(',', peers.Select((port, index) => $"e{index}={UrlOf(port)}"));
+        var processes = await Task.WhenAll(clients.Select((port, index) => ServerProcess.StartAsync(
+            port.Number,
             program,
-            "--data-dir", directory, "--name", "bench", "--listen-client-urls", clients, "--advertise-client-urls", clients,
-            "--listen-peer-urls", peers, "--initial-advertise-peer-urls", peers, "--initial-cluster", $"bench={peers}");
-        return new EtcdServer(process, clients, ports);
+            "--data-dir", Path.Combine(directory, $"e{index}"), "--name", $"e{index}", "--initial-cluster", cluster,
+            "--listen-client-urls", UrlOf(port), "--advertise-client-urls", UrlOf(port),
+            "--listen-peer-urls", UrlOf(peers[index]), "--initial-advertise-peer-urls", UrlOf(peers[index]))));
+        return new EtcdServer(processes, clients, peers);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await process.DisposeAsync();
-        foreach (var port in ports)
+        foreach (var process in processes)
+        {
+            await process.DisposeAsync();
+        }
+
+        foreach (var port in clients.Concat(peers))
         {
             port.Dispose();
         }
     }
+
+    private static string UrlOf(ReservedPort port) => $"http://127.0.0.1:{port.Number}";
 }
