@@ -51,6 +51,20 @@ public sealed class OverviewTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_election_group_is_one_row_apart_from_an_election_of_its_name()
+    {
+        Show(Led with { Name = "tenant" }, Led with { Name = "tenant~a" }, Led with { Name = "tenant~b", Leader = null });
+
+        var rows = (await ReadAsync("overview?expand=tenant~*&details=tenant~a")).GetProperty("rows");
+
+        var group = rows[0].GetProperty("set");
+        Assert.Equal(("tenant~*", (2, 1, 0)), (group.GetProperty("name").GetString(), TotalsOf(group)));
+        Assert.Equal(
+            ["tenant~b", "tenant~a", "tenant"],
+            rows.EnumerateArray().Skip(1).Select(row => row.GetProperty("election").GetProperty("name").GetString()));
+    }
+
+    [Fact]
     public async Task A_partition_set_is_one_row_with_its_totals_and_leaders()
     {
         var set = (await ReadAsync("overview?find=shards")).GetProperty("rows")[0].GetProperty("set");

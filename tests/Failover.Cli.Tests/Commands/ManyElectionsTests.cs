@@ -41,6 +41,18 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
+    public async Task An_election_group_is_one_row_until_it_is_named()
+    {
+        var tenants = Status with { Elections = [.. "abc".Select(key => FakeCluster.Led("n2", 1) with { Name = $"tenant~{key}" })] };
+
+        var summary = (await RunAsync("status", tenants)).Tool.Out.Text;
+
+        Assert.Matches(@"(?m)^tenant~\* +3 of 3 led .* n2 3 *$", summary);
+        Assert.Contains("failover status --name 'tenant~*'", summary, StringComparison.Ordinal);
+        Assert.Matches(@"(?m)^tenant~b .*\ntenant~c ", (await RunAsync("status --name tenant", tenants)).Tool.Out.Text);
+    }
+
+    [Fact]
     public async Task A_command_for_one_election_names_the_partitions_of_a_set()
     {
         await using var member = await StartAsync(Status);

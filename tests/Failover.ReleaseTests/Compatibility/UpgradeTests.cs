@@ -99,6 +99,30 @@ public sealed class UpgradeTests
         AssertOneLeader(cluster.HeldTimes);
     }
 
+    [OptInFact(OptIn.Packages)]
+    public async Task A_join_waits_for_the_rolling_upgrade_and_then_excludes_the_latest_release()
+    {
+        var released = await ReleasedMember.BuildAsync(Latest);
+        await using var cluster = new MixedCluster();
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            cluster.Start(member, released);
+        }
+
+        cluster.Start("worker", CurrentBuild, "--Tenant=acme");
+        await cluster.WaitForLogAsync("worker", "does not support data format 4");
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            await cluster.EndAsync(member, crash: true);
+            cluster.Start(member, CurrentBuild);
+            await cluster.SendAsync(member, "lead orders");
+        }
+
+        await cluster.SendAsync("worker", "lead tenant~acme");
+        cluster.Start("reporter", released);
+        await cluster.WaitForLogAsync("reporter", "version 4");
+    }
+
     [OptInTheory(OptIn.Packages)]
     [InlineData(First)]
     [InlineData(Second)]

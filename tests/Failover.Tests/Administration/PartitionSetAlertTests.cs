@@ -6,6 +6,7 @@ namespace Failover.Tests.Administration;
 public sealed class PartitionSetAlertTests
 {
     private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(30));
+    private bool _isGroup;
 
     [Fact]
     public void A_set_raises_one_alert_that_resolves_when_all_partitions_have_a_leader()
@@ -23,6 +24,18 @@ public sealed class PartitionSetAlertTests
         Assert.Equal([alert.Id], resolution.Ends);
     }
 
+    [Fact]
+    public void A_group_raises_one_alert_like_a_set()
+    {
+        _isGroup = true;
+        Assert.Empty(Evaluate(0, "n1", null, null));
+
+        var alert = Assert.Single(Evaluate(30, "n1", null, null));
+
+        Assert.StartsWith("orders~*: 1 of 3 led; n1 1. The group has been incomplete", alert.Text, StringComparison.Ordinal);
+        Assert.Equal([alert.Id], Assert.Single(Evaluate(31, "n1")).Ends);
+    }
+
     private IReadOnlyList<Alert> Evaluate(int seconds, params string?[] leaders)
     {
         var set = new PartitionSet("orders", leaders.Length);
@@ -30,8 +43,8 @@ public sealed class PartitionSetAlertTests
         [
             .. set.Partitions.Zip(leaders, (partition, leader) => new ElectionStatus
             {
-                Name = partition.Election,
-                Partition = partition,
+                Name = _isGroup ? $"orders~{partition.Index}" : partition.Election,
+                Partition = _isGroup ? null : partition,
                 Term = 1,
                 Leader = leader is null ? null : new LeaderInfo(leader, 1, null, new Dictionary<string, string>()),
                 Cause = VacancyCause.CrashConfirmed,

@@ -25,4 +25,14 @@ if (builder.Configuration["ExtraElection"] is { } extra)
 }
 
 builder.Services.AddHostedService<CommandReader>();
-await builder.Build().RunAsync();
+#if HAS_GROUPS
+failover.AddElectionGroup("tenant");
+#endif
+var host = builder.Build();
+#if HAS_GROUPS
+if (builder.Configuration["Tenant"] is { } tenant)
+{
+    await host.Services.GetRequiredService<IElectionGroups>().JoinAsync("tenant", tenant);
+}
+#endif
+await host.RunAsync();

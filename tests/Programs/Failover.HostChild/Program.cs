@@ -14,9 +14,19 @@ if (args is ["worker", .. var rest])
 }
 
 // A small application for the tests to signal and to starve. Its arguments are settings, such as --Failover:DataDirectory=PATH.
+// With --Tenants=COUNT it runs one election per tenant instead.
 var builder = Host.CreateApplicationBuilder(args);
-builder.Services.AddFailover(builder.Configuration)
-    .AddElection("jobs", election => election.StuckServiceAction = StuckServiceAction.TerminateProcess)
-    .AddLeaderService<StuckService>("jobs");
+var failover = builder.Services.AddFailover(builder.Configuration);
+if (builder.Configuration["Tenants"] is null)
+{
+    failover.AddElection("jobs", election => election.StuckServiceAction = StuckServiceAction.TerminateProcess)
+        .AddLeaderService<StuckService>("jobs");
+}
+else
+{
+    failover.AddElectionGroup(TenantFollower.Group).AddLeaderService<TenantService>(TenantFollower.Group);
+    builder.Services.AddHostedService<TenantFollower>();
+}
+
 await builder.Build().RunAsync();
 return Environment.ExitCode;

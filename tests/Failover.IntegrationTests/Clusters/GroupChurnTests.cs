@@ -1,0 +1,65 @@
+using Failover.Membership;
+using Failover.Serialization;
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>Keys that have come and gone leave nothing behind. Runs alone, because it measures the process's memory.</summary>
+[Collection<RunsAlone>]
+public sealed class GroupChurnTests(ITestOutputHelper output)
+{
+    private const int Batch = 1_000;
+    private const long Megabyte = 1 << 20;
+
+    [Fact]
+    public Task Ten_thousand_joins_and_leaves_leave_nothing_behind() => ChurnAsync(voters: 1, keys: 10_000);
+
+    [MoreFact]
+    public Task A_hundred_thousand_joins_and_leaves_on_three_members_leave_nothing_behind() => ChurnAsync(voters: 3, keys: 100_000);
+
+    private async Task ChurnAsync(int voters, int keys)
+    {
+        await using var cluster = new TestCluster(
+            voters, failover => failover.AddElectionGroup("tenant").AddLeaderService<Idle>("tenant"), TolerantTimings.Apply);
+        await cluster.StartAsync();
+
+        // The first batches fill the audit trail and the buffers, which have fixed sizes.
+        await RunAsync(-3 * Batch, 0);
+        var before = Measure();
+        await RunAsync(0, keys);
+        var after = Measure();
+
+        output.WriteLine($"Bytes of memory, state and directory: {before} before, {after} after");
+        Assert.InRange(after.Memory, 0, before.Memory + (voters * 3 * Megabyte));
+        Assert.InRange(after.State, 0, before.State * 1.1);
+        Assert.InRange(after.Directory, 0, before.Directory + (12 * Megabyte));
+
+        async Task RunAsync(int from, int to)
+        {
+            for (var first = from; first < to; first += Batch)
+            {
+                await SetAsync([.. Enumerable.Range(first, Batch).Select(key => $"{key}")]);
+                await Eventually.TrueAsync(
+                    () => cluster.Running.Sum(member => member.Groups.GetJoined("tenant").Count(joined => joined.IsLeader)) == Batch);
+            }
+
+            await SetAsync([]);
+            await Eventually.TrueAsync(() => cluster.Running.All(member => member.Operations().Status.Elections is []));
+        }
+
+        Task SetAsync(string[] wanted) => Task.WhenAll(
+            cluster.Running.Select(member => member.Groups.SetAsync("tenant", wanted, TestContext.Current.CancellationToken))).SoonAsync();
+
+        (long Memory, long State, long Directory) Measure() => (
+            GC.GetTotalMemory(forceFullCollection: true),
+            CoreCodec.Encode(cluster["n1"].Host.Services.GetRequiredService<ClusterFeed>().State).Length,
+            new DirectoryInfo(cluster.DataDirectory("n1")).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length));
+    }
+
+    private sealed class Idle : LeaderService
+    {
+        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
+            Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+    }
+}
