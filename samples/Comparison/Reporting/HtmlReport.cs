@@ -166,7 +166,7 @@ internal static class HtmlReport
           color:inherit;background:none;border:2px solid var(--soft);border-radius:.7rem}
         .price{display:grid;grid-template-columns:max-content minmax(8rem,1fr) 5rem;gap:.4rem .8rem;align-items:center;font-size:1.05rem}
         @media(min-width:56rem){.choose{display:grid;grid-template-columns:17rem minmax(0,1fr);gap:0 1.5rem;align-items:center}
-          .choose .price{grid-template-columns:1fr 4rem}.choose label{grid-column:1/-1}.choose .legend{margin:.3rem 0 0}}
+          .choose .price{grid-template-columns:1fr 4.8rem}.choose label{grid-column:1/-1}.choose .legend{margin:.3rem 0 0}}
         input{accent-color:var(--automatic)}
         .price output{font-weight:600}#pays{font-size:1.45rem;font-weight:700;line-height:1.3}
         .good{color:var(--limits)}.bad{color:var(--bad)}

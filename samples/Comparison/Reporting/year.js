@@ -70,7 +70,9 @@ function draw(price, reaction, delay) {
 
 function verdictOf(price, reaction, delay) {
   const [now, approved, delayed] = [lossAt(automatic, reaction, price), lossAt(approval, reaction, price), lossAt(approval, delay, price)];
-  const winner = now <= Math.min(approved, delayed) ? 'Immediate automatic promotion loses least.'
+  const limited = lossAt(modes.find(mode => mode.key === 'limits'), reaction, price);
+  const winner = limited < (1 - tie) * Math.min(now, approved, delayed) ? `Automatic within limits loses least: ${short(limited)} minutes per year.`
+    : now <= Math.min(approved, delayed) ? 'Immediate automatic promotion loses least.'
     : Math.abs(approved - delayed) <= tie * approved ? `Waiting pays off, but a delay of ${words(delay)} does as well as an operator.`
     : delayed < approved ? `Automatic promotion after ${words(delay)} loses least.`
     : `Approval loses least, but only by its timing: a delay of ${words(reaction)} would do the same.`;
