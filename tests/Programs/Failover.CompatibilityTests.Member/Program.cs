@@ -26,13 +26,13 @@ if (builder.Configuration["ExtraElection"] is { } extra)
 
 builder.Services.AddHostedService<CommandReader>();
 #if HAS_GROUPS
-failover.AddElectionGroup("tenant");
+Failover.FailoverBuilderExtensions.AddElectionGroup(failover, "tenant");
 #endif
 var host = builder.Build();
 #if HAS_GROUPS
 if (builder.Configuration["Tenant"] is { } tenant)
 {
-    await host.Services.GetRequiredService<IElectionGroups>().JoinAsync("tenant", tenant);
+    await host.Services.GetRequiredService<Failover.IElectionGroups>().JoinAsync("tenant", tenant);
 }
 #endif
 await host.RunAsync();
