@@ -13,7 +13,7 @@ public sealed class IdleConnectionTests
 {
     private const int Watched = 3022;
 
-    private readonly TestAuthority _authority = new();
+    private readonly Lazy<TestAuthority> _authority = new(() => new TestAuthority());
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -162,7 +162,7 @@ public sealed class IdleConnectionTests
 
     private TlsConnections Secure(ClusterPortOptions options)
     {
-        var credentials = new Credentials(_authority.Issue(options.Self), [], [_authority.Root]);
+        var credentials = new Credentials(_authority.Value.Issue(options.Self), [], [_authority.Value.Root]);
         return new TlsConnections(new MemberNames("test", options.Members), TlsMode.Required, () => credentials);
     }
 }
