@@ -57,7 +57,8 @@ internal sealed partial class WindowsSignals(Process process, string? stopLine)
         var status = isSuspended ? NtSuspendProcess(process.SafeHandle) : NtResumeProcess(process.SafeHandle);
         if (status is < 0 and not IsTerminating && !process.HasExited)
         {
-            throw new InvalidOperationException($"Cannot {(isSuspended ? "suspend" : "resume")} process {process.Id}: status 0x{status:X8}.");
+            throw new InvalidOperationException(
+                $"Cannot {(isSuspended ? "suspend" : "resume")} process {process.Id}: status 0x{status:X8}.");
         }
 
         _isSuspended = isSuspended;

@@ -29,7 +29,7 @@ internal sealed partial class BootTimeProvider : TimeProvider
     /// <inheritdoc />
     public override long TimestampFrequency => _clock is null ? base.TimestampFrequency : NanosecondsPerSecond;
 
-    /// <summary>Returns the id of a platform's monotonic clock that keeps running during sleep, or null if none is needed or known.</summary>
+    /// <summary>Returns the id of a platform's monotonic clock that keeps running during sleep, or null to use the default.</summary>
     public static int? ClockOf(OSPlatform platform) => platform == OSPlatform.Linux ? 7 : platform == OSPlatform.OSX ? 4 : null;
 
     /// <inheritdoc />

@@ -13,5 +13,5 @@ internal static class Requires
 
     /// <summary>For addresses such as 127.0.0.2.</summary>
     public static void SeveralLoopbackAddresses() =>
-        Assert.SkipWhen(OperatingSystem.IsMacOS(), "Requires Linux or Windows, because 127.0.0.1 is the only IPv4 loopback address of macOS.");
+        Assert.SkipWhen(OperatingSystem.IsMacOS(), "Requires Linux or Windows, for IPv4 loopback addresses other than 127.0.0.1.");
 }
