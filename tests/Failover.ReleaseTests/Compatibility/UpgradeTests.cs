@@ -30,7 +30,7 @@ public sealed class UpgradeTests
     [InlineData(Second)]
     public async Task All_members_are_upgraded_and_downgraded_at_once(string release)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        Requires.Unix("earlier releases, whose lease clock can fail on Windows");
         var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
         foreach (var program in new[] { released, CurrentBuild, released })
@@ -76,7 +76,7 @@ public sealed class UpgradeTests
     [OptInFact(OptIn.Packages)]
     public async Task A_voter_that_the_latest_release_removed_is_upgraded_after_a_recovery()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        Requires.Unix("earlier releases, whose lease clock can fail on Windows");
         var released = await ReleasedMember.BuildAsync(Latest);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)
@@ -138,7 +138,7 @@ public sealed class UpgradeTests
 
     private static async Task RollAsync(string release, bool usesFormat3)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        Requires.Unix("earlier releases, whose lease clock can fail on Windows");
         var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
 
@@ -182,7 +182,7 @@ public sealed class UpgradeTests
 
     private static async Task ChangeVotersAsync(string release)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        Requires.Unix("earlier releases, whose lease clock can fail on Windows");
         var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)

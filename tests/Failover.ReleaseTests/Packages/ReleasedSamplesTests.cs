@@ -13,7 +13,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     [InlineData("cd2497b4cd0fc20fae328bff43daa93fb879e416")]
     public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        Requires.Linux("the demos of earlier releases");
         var release = packages.PathOf(commit);
         await ReleasedSources.CheckOutAsync(
             Repository.Root, commit, release, "samples", "Directory.Build.props", "Directory.Packages.props", "BannedSymbols.txt", "global.json");
