@@ -59,11 +59,13 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         return last;
     }
 
-    public async ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken)
+    public ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken) =>
+        new(DiskThreads.RunAsync(() => Append(records)));
+
+    private void Append(IReadOnlyList<AuditRecord> records)
     {
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var file = Open(FileMode.OpenOrCreate);
-        await using var fileDisposal = file.ConfigureAwait(false);
+        using var file = Open(FileMode.OpenOrCreate);
         var before = file.CanSeek ? file.Length : 0;
         if (before > 0)
         {
@@ -75,7 +77,7 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 
         foreach (var record in records)
         {
-            await JsonSerializer.SerializeAsync(file, record, FailoverJson.Default.AuditRecord, cancellationToken).ConfigureAwait(false);
+            JsonSerializer.Serialize(file, record, FailoverJson.Default.AuditRecord);
             file.WriteByte((byte)'\n');
         }
 
