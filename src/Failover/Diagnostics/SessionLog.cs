@@ -75,7 +75,7 @@ internal static partial class SessionLog
     [LoggerMessage(2206, LogLevel.Error, "This member is not a candidate of {Name}: {Reason}.")]
     public static partial void EnrolmentRejected(this ILogger logger, string name, string reason);
 
-    [LoggerMessage(1560, LogLevel.Warning, "{Warning}")]
+    [LoggerMessage(2207, LogLevel.Warning, "{Warning}")]
     public static partial void NamesDifferInCase(this ILogger logger, string warning);
 
     [LoggerMessage(2300, LogLevel.Debug, "A command in entry {Index} no longer applies and was ignored: {Reason}.")]
