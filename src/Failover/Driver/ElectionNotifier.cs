@@ -8,7 +8,8 @@ namespace Failover.Driver;
 /// <summary>Notifies the application's elections of state changes. For the loop thread only.</summary>
 internal sealed class ElectionNotifier(MemberSettings member, MemberSession session, ClusterFeed feed)
 {
-    private readonly Dictionary<string, IElectionObserver> _observers = new(StringComparer.Ordinal);
+    /// <summary>Each observer with the application's spelling of its election, which may differ in case from the cluster's.</summary>
+    private readonly Dictionary<string, (string Name, IElectionObserver Observer)> _observers = new(StringComparer.OrdinalIgnoreCase);
     private bool _isCaughtUp;
 
     /// <summary>The coordinator when the current state was last due to be published.</summary>
@@ -20,7 +21,9 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     /// <summary>Adds an election's observer, unless it has one, and publishes the state that it has missed.</summary>
     public void Add(string election, IElectionObserver observer)
     {
-        if (_observers.TryAdd(election, observer) && _isCaughtUp && feed.State.Elections.GetValueOrDefault(election) is { Term: > 0 } known)
+        if (_observers.TryAdd(election, (election, observer))
+            && _isCaughtUp
+            && feed.State.Elections.GetValueOrDefault(election) is { Term: > 0 } known)
         {
             observer.OnChanged(ElectionSnapshots.Of(feed.State, known, session.Id));
         }
@@ -29,7 +32,8 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     public void Remove(string election) => _observers.Remove(election);
 
     /// <summary>Returns an election's observer; null if the application has no such election.</summary>
-    public IElectionObserver? Find(string election) => _observers.GetValueOrDefault(election);
+    public IElectionObserver? Find(string election) =>
+        _observers.TryGetValue(election, out var own) && own.Name == election ? own.Observer : null;
 
     /// <summary>
     /// Whether the entry being applied is new rather than replayed. Until its session opens, this process replays history, and the
@@ -96,7 +100,7 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     /// <summary>Terms and leaders of different histories cannot be compared, so every election starts over from the new state.</summary>
     private void SwitchHistory(ClusterState before)
     {
-        foreach (var observer in _observers.Values)
+        foreach (var (_, observer) in _observers.Values)
         {
             observer.OnHistoryEnded();
         }
@@ -112,11 +116,16 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
 
     private void Publish(IEnumerable<ElectionSnapshot> changes)
     {
-        ElectionSnapshot[] known = [.. changes.Where(snapshot => _observers.ContainsKey(snapshot.Election))];
+        // An earlier release accepted both spellings as two elections. In that case, only the exact one counts.
+        ElectionSnapshot[] known =
+        [
+            .. changes.Where(snapshot => _observers.TryGetValue(snapshot.Election, out var own)
+                && (own.Name == snapshot.Election || !feed.State.Elections.ContainsKey(own.Name))),
+        ];
         var many = ManyVacancies.Of(known.Where(snapshot => snapshot.IsVacant).Select(snapshot => snapshot.Cause));
         foreach (var snapshot in known)
         {
-            var observer = _observers[snapshot.Election];
+            var observer = _observers[snapshot.Election].Observer;
             if (ElectionSnapshots.WithoutRollback(snapshot, observer.Current, feed.State) is { } next)
             {
                 observer.OnChanged(next, snapshot.IsVacant ? many : null);
