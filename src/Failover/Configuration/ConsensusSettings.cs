@@ -38,4 +38,7 @@ internal sealed record ConsensusSettings
 
     /// <summary>The number of applied entries between snapshots.</summary>
     public int EntriesPerSnapshot { get; init; } = 2_000;
+
+    /// <summary>The size of applied entries that causes an earlier snapshot, because an entry may change many elections.</summary>
+    public long BytesPerSnapshot { get; init; } = 8 << 20;
 }

@@ -50,6 +50,22 @@ public sealed class SnapshotTests
     }
 
     [Fact]
+    public async Task A_few_large_entries_also_cause_a_snapshot()
+    {
+        await using var cluster = new RaftTestCluster(1) { BytesPerSnapshot = 100_000 };
+        await cluster.StartAllAsync();
+        await cluster.ProposeAsync(new string('a', 60_000));
+        await cluster.ProposeAsync(new string('b', 60_000));
+        var expected = cluster.Member("m1").Machine.Entries;
+        await cluster.StopAllAsync();
+
+        var restarted = await cluster.StartAsync("m1");
+
+        await restarted.Machine.UntilAsync(expected);
+        Assert.Equal(1, restarted.Machine.Restored);
+    }
+
+    [Fact]
     public async Task A_member_continues_from_a_snapshot_whose_response_was_lost()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3, entriesPerSnapshot: 20);

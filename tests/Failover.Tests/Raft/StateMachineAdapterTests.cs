@@ -12,7 +12,7 @@ public sealed class StateMachineAdapterTests
     {
         var machine = new ListMachine();
         Exception? failure = null;
-        var adapter = new StateMachineAdapter(machine, new SnapshotStore(""), 1_000, error => failure = error);
+        var adapter = new StateMachineAdapter(machine, new SnapshotStore(""), 1_000, long.MaxValue, error => failure = error);
         adapter.OnLogVerified();
         adapter.Restore(new SnapshotFile("", new LogPosition(50, 1), 1), "[\"restored\"]"u8.ToArray());
 

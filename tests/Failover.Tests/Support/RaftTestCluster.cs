@@ -42,6 +42,9 @@ internal sealed class RaftTestCluster : IAsyncDisposable
 
     public int EntriesPerSnapshot { get; init; } = 2_000;
 
+    /// <summary>Unlimited by default, so that a test's large entries stay in the log.</summary>
+    public long BytesPerSnapshot { get; init; } = long.MaxValue;
+
     /// <summary>Slower than the defaults, because these tests share few cores.</summary>
     public TimeSpan LowerElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(450);
 
@@ -98,6 +101,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
         Members = _addresses,
         DataDirectory = Path.Combine(_root, name),
         EntriesPerSnapshot = EntriesPerSnapshot,
+        BytesPerSnapshot = BytesPerSnapshot,
         SnapshotTimeout = SnapshotTimeout,
         Timing = new Timing
         {

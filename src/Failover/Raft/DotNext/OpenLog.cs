@@ -39,8 +39,8 @@ internal sealed class OpenLog : IAsyncDisposable
         try
         {
             directory.EnsureSpace(freeSpace());
-            var adapter = new StateMachineAdapter(
-                machine, directory.Snapshots, Failpoints.EntriesPerSnapshot ?? settings.EntriesPerSnapshot, fail);
+            var entriesPerSnapshot = Failpoints.EntriesPerSnapshot ?? settings.EntriesPerSnapshot;
+            var adapter = new StateMachineAdapter(machine, directory.Snapshots, entriesPerSnapshot, settings.BytesPerSnapshot, fail);
             RestoreNewest(directory, adapter);
             storage = await DiskThreads.RunAsync(() => new DurableLog(directory, adapter, freeSpace, fail)).ConfigureAwait(false);
             await InitializeAsync(directory, storage, token).ConfigureAwait(false);

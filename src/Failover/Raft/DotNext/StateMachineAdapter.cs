@@ -15,11 +15,9 @@ internal sealed class StateMachineAdapter(
     IReplicatedStateMachine machine,
     SnapshotStore store,
     int entriesPerSnapshot,
+    long bytesPerSnapshot,
     Action<Exception> fail) : IStateMachine
 {
-    /// <summary>Entries that change many elections are large, so the log is also compacted by size.</summary>
-    private const long MinBytesPerSnapshot = 8 << 20;
-
     private readonly TaskCompletionSource _verified = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Held while the state machine is called, because a snapshot may be replaced while entries are applied.</summary>
@@ -28,7 +26,7 @@ internal sealed class StateMachineAdapter(
     private volatile StoredSnapshot? _snapshot;
     private Task _saving = Task.CompletedTask;
     private long _snapshotRequestedAt;
-    private long _bytesUntilSnapshot = MinBytesPerSnapshot;
+    private long _bytesUntilSnapshot = bytesPerSnapshot;
     private LogPosition _applied;
     private bool _hasFailed;
 
@@ -117,7 +115,7 @@ internal sealed class StateMachineAdapter(
     }
 
     /// <summary>Grows with the state, so that snapshots never write more than the entries between them.</summary>
-    private static long BytesUntilNext(ReadOnlyMemory<byte> state) => Math.Max(MinBytesPerSnapshot, state.Length);
+    private long BytesUntilNext(ReadOnlyMemory<byte> state) => Math.Max(bytesPerSnapshot, state.Length);
 
     private void Apply(LogEntry entry)
     {

@@ -166,6 +166,7 @@ internal sealed class DotNextCluster : IRaftCluster
 
         // As in the model.
         EntriesPerSnapshot = 12,
+        BytesPerSnapshot = long.MaxValue,
         Timing = new Timing
         {
             LowerElectionTimeout = _electionTimeout,
