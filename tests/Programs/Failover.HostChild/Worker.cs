@@ -35,7 +35,9 @@ internal static class Worker
         return child.ExitCode;
     }
 
-    /// <summary>Holds a file lock, so that the next run detects this process if it is left, and records its work until it is ended.</summary>
+    /// <summary>
+    /// Holds a file lock, so that the next run detects this process if it is left, and records its work until it is ended.
+    /// </summary>
     private static async Task<int> WorkAsync(string parent)
     {
         var term = Environment.GetEnvironmentVariable("FAILOVER_TERM");
