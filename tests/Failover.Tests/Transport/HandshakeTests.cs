@@ -113,13 +113,13 @@ public sealed class HandshakeTests
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
-        await cluster.StartAsync("b", options => options with { Versions = new(4, 5) });
+        await cluster.StartAsync("b", options => options with { Versions = new(5, 6) });
 
         var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
 
         Assert.Contains("Member 'b'", error.Message, StringComparison.Ordinal);
-        Assert.Contains("the peer uses protocol versions 4 to 5, but this process uses versions 2 to 3", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "the peer uses protocol versions 2 to 3, but this process uses versions 4 to 5");
+        Assert.Contains("the peer uses protocol versions 5 to 6, but this process uses versions 2 to 4", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "the peer uses protocol versions 2 to 4, but this process uses versions 5 to 6");
     }
 
     [Fact]
