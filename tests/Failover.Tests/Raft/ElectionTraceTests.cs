@@ -131,7 +131,9 @@ public sealed class ElectionTraceTests
 
         var records = cluster.Running.SelectMany(member => member.Logger.Collector.GetSnapshot()).ToList();
         Assert.All(records.Where(record => record.Id.Id == 4060 && Number(record, "Attempt") > 1), retry => Assert.Equal(LogLevel.Debug, retry.Level));
-        Assert.Contains(records, record => Has(record, 4068, "Reason=NoMajority") && Number(record, "SilenceMs") >= 500);
+        Assert.True(
+            records.Any(record => Has(record, 4068, "Reason=NoMajority") && Number(record, "SilenceMs") >= 500),
+            string.Join('\n', records.Where(record => record.Id.Id == 4068)));
         Assert.Contains(records, record => Has(record, 4060, "Trigger=OwnResignation", "Attempt=1"));
     }
 
