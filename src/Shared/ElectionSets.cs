@@ -1,5 +1,3 @@
-using Failover.Operations;
-
 namespace Failover.Shared;
 
 /// <summary>Treats partition sets and election groups alike, wherever many elections are shown or reported as one.</summary>

@@ -1,5 +1,3 @@
-using Failover.Operations;
-
 namespace Failover.Shared;
 
 /// <summary>
