@@ -1,7 +1,6 @@
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
-using Failover.Leases;
 using Failover.Membership;
 using Failover.Storage;
 using Microsoft.Extensions.DependencyInjection;

@@ -228,7 +228,9 @@ public sealed class ElectionGroupTests
             var candidacy = await groups.JoinAsync(Tenant, Key, cancellationToken);
 
             // The earliest moment of a shutdown.
-            lifetime.ApplicationStopping.Register(() => journal.Enqueue(candidacy.DisposeAsync().IsCompleted ? "disposed" : "leaving"));
+            lifetime.ApplicationStopping.Register(() => journal.Enqueue(Describe(candidacy.DisposeAsync().AsTask())));
+
+            static string Describe(Task disposal) => disposal.IsCompleted ? "disposed" : "leaving";
         }
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;

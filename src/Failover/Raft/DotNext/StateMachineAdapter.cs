@@ -26,7 +26,8 @@ internal sealed class StateMachineAdapter(
     private volatile StoredSnapshot? _snapshot;
     private Task _saving = Task.CompletedTask;
     private long _snapshotRequestedAt;
-    private long _bytesUntilSnapshot = bytesPerSnapshot;
+    private long _bytesSinceSnapshot;
+    private long _snapshotBytes;
     private LogPosition _applied;
     private bool _hasFailed;
 
@@ -41,7 +42,7 @@ internal sealed class StateMachineAdapter(
             var position = snapshot.Position;
             machine.Restore(position, state);
             (_snapshot, _applied, _snapshotRequestedAt) = (new StoredSnapshot(snapshot), position, position.Index);
-            _bytesUntilSnapshot = BytesUntilNext(state);
+            (_bytesSinceSnapshot, _snapshotBytes) = (0, state.Length);
         }
     }
 
@@ -114,9 +115,6 @@ internal sealed class StateMachineAdapter(
         return _snapshot != unreadable;
     }
 
-    /// <summary>Grows with the state, so that snapshots never write more than the entries between them.</summary>
-    private long BytesUntilNext(ReadOnlyMemory<byte> state) => Math.Max(bytesPerSnapshot, state.Length);
-
     private void Apply(LogEntry entry)
     {
         var position = new LogPosition(entry.Index, entry.Term);
@@ -132,8 +130,10 @@ internal sealed class StateMachineAdapter(
         _applied = position;
         Failpoints.Reach(Failpoint.Applied);
         (entry.Context as PendingProposal)?.OnApplied(position);
-        _bytesUntilSnapshot -= payload.Length;
-        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot || _bytesUntilSnapshot <= 0)
+        _bytesSinceSnapshot += payload.Length;
+
+        // The limit grows with the state, so that snapshots never write much more than the entries between them.
+        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot || _bytesSinceSnapshot >= Math.Max(bytesPerSnapshot, _snapshotBytes))
         {
             TryBeginSnapshot();
         }
@@ -145,7 +145,7 @@ internal sealed class StateMachineAdapter(
         {
             var (position, state) = (_applied, machine.CreateSnapshot());
             _saving = DiskThreads.RunAsync(() => Save(position, state));
-            (_snapshotRequestedAt, _bytesUntilSnapshot) = (position.Index, BytesUntilNext(state));
+            (_snapshotRequestedAt, _bytesSinceSnapshot, _snapshotBytes) = (position.Index, 0, state.Length);
         }
     }
 
