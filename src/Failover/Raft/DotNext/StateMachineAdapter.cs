@@ -133,7 +133,8 @@ internal sealed class StateMachineAdapter(
         _bytesSinceSnapshot += payload.Length;
 
         // The limit grows with the state, so that snapshots never write much more than the entries between them.
-        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot || _bytesSinceSnapshot >= Math.Max(bytesPerSnapshot, _snapshotBytes))
+        var bytesLimit = Math.Max(bytesPerSnapshot, _snapshotBytes);
+        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot || _bytesSinceSnapshot >= bytesLimit)
         {
             TryBeginSnapshot();
         }
