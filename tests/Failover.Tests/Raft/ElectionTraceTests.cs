@@ -120,9 +120,12 @@ public sealed class ElectionTraceTests
         await using var cluster = new RaftTestCluster(2) { LowerElectionTimeout = TimeSpan.FromMilliseconds(150) };
         await cluster.StartAllAsync();
         await cluster.ProposeAsync("a");
+        var coordinator = await cluster.CoordinatorAsync();
 
         cluster.Network.Silence("m1");
 
+        // The first election can also have taken three attempts, so those records alone do not show that the majority was lost.
+        await LoggedAsync(coordinator, 4060, "Trigger=OwnResignation");
         foreach (var member in cluster.Running)
         {
             await LoggedAsync(member, 4064, "Outcome=NoMajority");
