@@ -1,9 +1,30 @@
 // Takes the place of dotnet.exe, which the runtime packs lack, and of each program's .exe, which a build on Linux does not produce.
-// Like those, it only calls hostfxr, which runs NAME.dll if there is one next to NAME.exe, and otherwise acts as the dotnet command.
+// Like those, it calls hostfxr, which runs NAME.dll if there is one next to NAME.exe, and otherwise acts as the dotnet command.
 #include <stdio.h>
 #include <windows.h>
 
 typedef int (*hostfxr_main)(int argc, wchar_t **argv, const wchar_t *host, const wchar_t *root, const wchar_t *app);
+
+// Wine 8 links a frame into a per-thread list while it calls an exception handler. .NET resumes at a catch block without returning from that
+// handler, so the frame stays in the list, and a later exception calls whatever has overwritten it. This cuts the list at such a frame.
+static LONG CALLBACK drop_dead_frames(EXCEPTION_POINTERS *exception)
+{
+    NT_TIB *thread = (NT_TIB *)NtCurrentTeb();
+    void *const end = (void *)-1;
+    void *below = (void *)exception->ContextRecord->Rsp, *module;
+
+    // A frame is the address of the next frame, followed by the address of its handler.
+    for (void **link = (void **)&thread->ExceptionList; *link != end; below = link = *link)
+    {
+        if (*link < below || *link >= thread->StackBase || !RtlPcToFileHeader(((void **)*link)[1], &module) || *link == link)
+        {
+            *link = end;
+            break;
+        }
+    }
+
+    return EXCEPTION_CONTINUE_SEARCH;
+}
 
 int wmain(int argc, wchar_t **argv)
 {
@@ -20,5 +41,6 @@ int wmain(int argc, wchar_t **argv)
         return 1;
     }
 
+    AddVectoredExceptionHandler(TRUE, drop_dead_frames);
     return run(argc, argv, host, root, app);
 }
