@@ -33,7 +33,7 @@ internal sealed class HandlerPump
         _metrics = metrics;
         _timeProvider = timeProvider;
         _logger = logger;
-        
+
         // The loop ends with the queue and not with the token, so that a cancelled call costs no later event.
         _pump = new SupervisedLoop($"leadership handler {HandlerName}", _ => DeliverNextAsync(), timeProvider, logger)
         {
