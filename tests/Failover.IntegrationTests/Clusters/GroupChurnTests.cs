@@ -31,7 +31,10 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
         var after = Measure();
 
         output.WriteLine($"Bytes of memory, state and directory: {before} before, {after} after");
-        Assert.InRange(after.Memory, 0, before.Memory + (voters * 3 * Megabyte));
+
+        // Replication leaves buffers in the runtime's shared array pool, which only releases them after a period without use.
+        var pooled = voters > 1 ? 24 * Megabyte : 0;
+        Assert.InRange(after.Memory, 0, before.Memory + (voters * 3 * Megabyte) + pooled);
         Assert.InRange(after.State, 0, before.State * 1.1);
         Assert.InRange(after.Directory, 0, before.Directory + (12 * Megabyte));
 
