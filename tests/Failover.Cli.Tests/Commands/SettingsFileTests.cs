@@ -60,7 +60,7 @@ public sealed class SettingsFileTests : IDisposable
         }
         finally
         {
-            wrapper.Kill(entireProcessTree: true);
+            wrapper.Kill();
             await wrapper.WaitForExitAsync(Cancelled);
         }
     }

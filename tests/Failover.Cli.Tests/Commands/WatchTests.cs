@@ -188,7 +188,7 @@ public sealed class WatchTests
         }
         finally
         {
-            pipeline.Kill(entireProcessTree: true);
+            pipeline.Kill();
         }
     }
 

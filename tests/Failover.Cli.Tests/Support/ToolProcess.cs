@@ -68,7 +68,7 @@ internal static class ToolProcess
         }
         finally
         {
-            process.Kill(entireProcessTree: true);
+            process.Kill();
             process.Dispose();
         }
     }
