@@ -20,20 +20,25 @@ internal sealed class LastResort(int hidden)
     /// The last line of its input is the program's group, or empty if no program runs. If /proc describes this PID namespace, it also kills
     /// the other groups of the session $1. It uses only built-in commands, and no word that a pkill for the wrapper would match.
     /// </summary>
+    /// <remarks>
+    /// The groups are suspended first and killed together. A supervisor that walks the process tree may kill this shell during its scan,
+    /// and would not find the children of a process that the shell has already killed.
+    /// </remarks>
     private const string Script = $$"""
         trap '' HUP INT QUIT TERM USR1 USR2
         exec >/dev/null 2>&1
-        session=$1 group=
+        session=$1 group= groups=
         while read -r line; do group=$line; done
         [ -n "$group" ] || exit
-        [ "$group" = {{Starting}} ] || kill -9 "-$group"
-        [ /proc/self -ef /proc/$$ ] || exit
-        for file in /proc/[0-9]*/stat; do
+        suspend_group() { kill -STOP "-$1"; groups="$groups -$1"; }
+        [ "$group" = {{Starting}} ] || suspend_group "$group"
+        [ /proc/self -ef /proc/$$ ] && for file in /proc/[0-9]*/stat; do
             last=
             while read -r line; do last=$line; done <"$file"
             set -- ${last##*") "}
-            [ "$4" = "$session" ] && [ "$3" != $$ ] && kill -9 "-$3"
+            [ "$4" = "$session" ] && [ "$3" != $$ ] && suspend_group "$3"
         done
+        kill -9 $groups
         """;
 
     private AnonymousPipeServerStream? _pipe;

@@ -63,6 +63,17 @@ public sealed class RunChaosTests : IAsyncDisposable
         Assert.DoesNotContain($"finished {run.Term}", _cluster.Journal);
     }
 
+    [Fact]
+    public async Task The_whole_program_ends_if_a_supervisor_kills_the_process_tree()
+    {
+        var run = await _cluster.StartAsync(["alpha"], RunCluster.LongLease);
+
+        _cluster[run.Member].Kill(entireProcessTree: true);
+
+        await _cluster.WaitUntilIdleAsync();
+        Assert.DoesNotContain($"finished {run.Term}", _cluster.Journal);
+    }
+
     [MoreFact]
     public async Task A_killed_wrapper_is_replaced_only_after_its_lease_even_if_its_guardian_is_slow()
     {
