@@ -90,6 +90,23 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
+    public void A_policy_change_waits_for_a_non_voting_member_whose_session_is_replaced()
+    {
+        Join("x", PromotionPolicy.Automatic);
+        Announce(Approved(), "a", "b", "c");
+
+        var next = Session("x", incarnation: 2) with { IsJoined = true, Process = ProcessOf("x") };
+        _coordinator.Receive("x", new SessionMessage.Hello(next), JoinedChannel + 1);
+        _coordinator.CompleteProbe(refused: false, next.Process);
+        _coordinator.CommitAll();
+        Assert.Equal((next.Id, PromotionPolicy.Automatic), (_coordinator.Log.State.SessionOf("x")?.Id, Election.Policy));
+
+        _coordinator.Receive("x", Announcement(Approved()), JoinedChannel + 1);
+        _coordinator.CommitAll();
+        Assert.Equal(Approved(), Election.Policy);
+    }
+
+    [Fact]
     public void The_crash_of_the_last_member_with_the_automatic_policy_already_needs_approval()
     {
         LeadByJoined(PromotionPolicy.Automatic, others: Approved());

@@ -105,9 +105,13 @@ internal sealed class PolicySettings(
         }
     }
 
-    /// <summary>Waits for every voter, because a disconnected one may return with different settings.</summary>
-    private bool HasEveryMemberRegistered(ClusterState state) => context.Voters.All(
-        member => state.SessionOf(member) is { } session && context.Links.Of(session.Id) is { HasRegistered: true });
+    /// <summary>
+    /// Waits for every voter, because a disconnected one may return with different settings. It also waits for every session, because a
+    /// non-voting member loses its candidacies when its session is replaced.
+    /// </summary>
+    private bool HasEveryMemberRegistered(ClusterState state) =>
+        context.Voters.All(member => state.SessionOf(member) is not null)
+        && state.Members.Values.All(member => member.Session is not { } open || context.Links.Of(open.Id) is { HasRegistered: true });
 
     private static Command.ChangePolicy Change(ClusterState state, ElectionState election, PromotionPolicy policy)
     {
