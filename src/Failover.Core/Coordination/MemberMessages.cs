@@ -31,7 +31,7 @@ internal static class MemberMessages
                 }
 
                 return true;
-            case SessionMessage.Released { Election: var releasedElection } when !term.Reports.IsKnown(releasedElection):
+            case SessionMessage.Released { Election: var releasedElection } when !MayExist(term, releasedElection):
             case SessionMessage.Position { Election: var reportedElection }
                 when !term.Reports.IsKnown(reportedElection)
                     && !term.Partitions.IsPending(link.Id, reportedElection)
@@ -71,6 +71,14 @@ internal static class MemberMessages
                 return true;
         }
     }
+
+    /// <summary>
+    /// A member can apply the entry that creates an election, lead it and leave it before this coordinator has applied that entry. It does
+    /// not repeat the release, so dropping it would leave the election with a leader that does not act.
+    /// </summary>
+    private static bool MayExist(CoordinatorTerm term, string election) =>
+        term.Reports.IsKnown(election)
+        || ((term.InFlight is not null || term.HasProposalFailed) && term.Releases.HasRoomFor(election));
 
     private static void Register(CoordinatorTerm term, Link link, SessionMessage.Registrations registrations)
     {

@@ -38,6 +38,9 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
         }
     }
 
+    /// <summary>Whether a release for an unknown election may be queued. Limits the memory that a faulty member can use.</summary>
+    public bool HasRoomFor(string election) => _released.Count < 2 * MemberLimits.Elections && NameSyntax.IsValidElection(election);
+
     /// <summary>Queues a leader's release for the log.</summary>
     public void Released(SessionId from, SessionMessage.Released message)
     {
@@ -59,10 +62,9 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
         }
     }
 
-    /// <summary>Clears the state of a removed election.</summary>
+    /// <summary>Clears the times of a removed election. A queued release stays, because a later entry may create it again.</summary>
     public void Forget(string election)
     {
-        _released.Remove(election);
         _releasedAt.Remove(election);
         _gaps.Remove(election);
     }
@@ -89,7 +91,14 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
                 return;
             }
 
-            if (plan.State.Elections.GetValueOrDefault(message.Election) is not { } election || election.Term < message.Term)
+            var election = plan.State.Elections.GetValueOrDefault(message.Election);
+            if (election is null && isStateComplete)
+            {
+                _released.Remove(message.Election);
+                Forget(message.Election);
+            }
+
+            if (election is null || election.Term < message.Term)
             {
                 // The member applied its promotion before this coordinator did.
                 continue;
