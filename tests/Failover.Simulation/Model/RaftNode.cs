@@ -11,6 +11,9 @@ internal sealed class RaftNode
     /// <summary>How many round trips a request may take in addition to its timeout, as in <c>MemberLink</c>.</summary>
     private const int RoundTripsPerRequest = 4;
 
+    /// <summary>The longest round trip that counts, in microseconds, as in <c>RoundTripEstimate</c>.</summary>
+    private const long MaxRoundTrip = 2_000_000;
+
     private readonly RaftGroup _group;
     private IRaftProcess? _process;
     private ElectionBackoff _backoff = new(Timing.Default);
@@ -213,7 +216,7 @@ internal sealed class RaftNode
     public void Send(string member, TimeSpan timeout, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse?> onResponse)
     {
         var isPending = true;
-        var roundTrip = 2 * _group.Network.Delay(Self, RaftGroup.HostIdOf(member));
+        var roundTrip = Math.Min(MaxRoundTrip, 2 * _group.Network.Delay(Self, RaftGroup.HostIdOf(member)));
         After((long)timeout.TotalMicroseconds + (RoundTripsPerRequest * roundTrip), () => Complete(null));
         Send(member, handle, response => Complete(response));
 
