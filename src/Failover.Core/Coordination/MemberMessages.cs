@@ -47,8 +47,8 @@ internal static class MemberMessages
                 term.Candidates.ReportPosition(position.Election, link.Id.Member, position.Value);
                 term.Scan.Invalidate();
                 return false;
-            case SessionMessage.Goodbye:
-                term.Crashes.ReceivedGoodbye(link.Id);
+            case SessionMessage.Goodbye goodbye:
+                term.Crashes.ReceivedGoodbye(link.Id, MemberLimits.Shorten(goodbye.HandOverReason));
                 return true;
             case SessionMessage.ProbeResult result:
                 if (term.Evidence.Probed(link, result))

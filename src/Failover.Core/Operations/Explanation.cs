@@ -26,8 +26,8 @@ public sealed record Explanation
 
     /// <summary>
     /// The milliseconds between the previous leader's release and the current leader's report that it is active, as observed by this
-    /// coordinator; null if it missed either event. A member that leads more than 100 elections does not report those that it inherits from
-    /// a stopped member.
+    /// coordinator; null if it missed either event. They may go unreported when a member stops, if it or its successor leads more than 100
+    /// elections.
     /// </summary>
     public double? GapMs { get; init; }
 

@@ -7,11 +7,12 @@ namespace Failover.Sessions;
 internal sealed class ActingLeaderships(
     MemberSettings settings, CoordinatorChannel channel, CandidacyReports candidacy, Action<SessionOutput> output)
 {
-    /// <summary>With more leaderships than this, those inherited from a stopped member are not reported one by one.</summary>
-    private const int ManyLeaderships = 100;
+    public const string MemberIsStopping = "the member is stopping";
 
     private const string HasLeft = "the member left the election";
-    private const string MemberIsStopping = "the member is stopping";
+
+    /// <summary>The longest time for which a slow leader service delays the other releases of a stopping member.</summary>
+    private static readonly TimeSpan MaxHoldTime = TimeSpan.FromMilliseconds(250);
 
     private readonly SortedDictionary<string, ActingLeadership> _acting = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, SessionMessage.Released> _released = new(StringComparer.Ordinal);
@@ -24,6 +25,12 @@ internal sealed class ActingLeaderships(
 
     /// <summary>Whether no leadership is active and every release is in the log.</summary>
     public bool IsEmpty => _acting.Count + _released.Count == 0;
+
+    /// <summary>Whether the shutdown has ended every leadership, and one goodbye message can replace their many releases.</summary>
+    public bool CanHandOverAll => _acting.Count == 0 && AreMany(_released.Count) && _released.Values.All(IsForShutdown);
+
+    /// <summary>Until when the releases of a shutdown are held back for <see cref="CanHandOverAll"/>, or null.</summary>
+    public TimeSpan? HoldsUntil { get; private set; }
 
     /// <summary>Whether services may still be running that must stop before a new session opens.</summary>
     public bool IsFinishing => _finishing.Count > 0;
@@ -57,7 +64,7 @@ internal sealed class ActingLeaderships(
         _acting[election] = new ActingLeadership(term, null);
         output(new SessionOutput.LeadershipBegan(election, term));
         if (cause is not (VacancyCause.FirstElection or VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired)
-            && (_acting.Count <= ManyLeaderships || !HasPreviousLeaderStopped(state, election)))
+            && (_acting.Count <= settings.ManyLeaderships || !HasPreviousLeaderStopped(state, election)))
         {
             // The coordinator uses this to measure the gap since the release. After a failure or a shutdown, thousands of these messages
             // would delay the remaining promotions.
@@ -134,8 +141,9 @@ internal sealed class ActingLeaderships(
     }
 
     /// <summary>Asks the application to release all leaderships, because the member is stopping.</summary>
-    public void RequestReleaseOfAll()
+    public void RequestReleaseOfAll(TimeSpan now)
     {
+        HoldsUntil = AreMany(_acting.Count) ? now + MaxHoldTime : null;
         foreach (var (election, acting) in _acting.ToArray())
         {
             RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, MemberIsStopping, 0));
@@ -164,21 +172,29 @@ internal sealed class ActingLeaderships(
         _acting.Remove(election);
         _released[election] = message;
         output(new SessionOutput.LeadershipEnded(election, term, message.Reason ?? "released"));
-        channel.SendIfOpen(message);
+        if (HoldsUntil is null || !IsForShutdown(message))
+        {
+            channel.SendIfOpen(message);
+        }
+
         return true;
     }
 
     /// <summary>Records that a leadership's services have stopped. Returns true if they were the last to block a new session.</summary>
     public bool Finished(string election, long term) => _finishing.Remove((election, term)) && _finishing.Count == 0;
 
-    /// <summary>Resends the pending releases on a new channel.</summary>
+    /// <summary>Sends the pending releases, on a new channel or when they can no longer be held back.</summary>
     public void SendReleased()
     {
+        HoldsUntil = null;
         foreach (var released in _released.Values)
         {
             channel.SendIfOpen(released);
         }
     }
+
+    /// <summary>Records that a goodbye message has replaced the releases that were held back.</summary>
+    public void HandedOverAll() => HoldsUntil = null;
 
     /// <summary>Ends all leaderships, because the session has ended.</summary>
     public void EndAll(string reason)
@@ -196,6 +212,12 @@ internal sealed class ActingLeaderships(
         _released.Clear();
         _earlyRequests.Clear();
     }
+
+    /// <summary>A coordinator without election groups ignores <see cref="SessionMessage.Goodbye.HandOverReason"/>.</summary>
+    private bool AreMany(int count) => count > settings.ManyLeaderships && channel.MaxFormat >= DataFormat.WithGroups;
+
+    private static bool IsForShutdown(SessionMessage.Released release) =>
+        release is { Cause: VacancyCause.HandedOver, Reason: MemberIsStopping, QuarantineMs: 0 };
 
     private static bool HasPreviousLeaderStopped(ClusterState state, string election) =>
         state.Elections.GetValueOrDefault(election)?.History is [.., var previous, _] && !state.IsOpen(previous.Leader);

@@ -48,7 +48,7 @@ internal sealed class MemberSession
     public (string Member, TimeSpan At)? LastReceived => _channel.LastReceived;
 
     /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
-    public TimeSpan? WakeAt => new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt }.Min();
+    public TimeSpan? WakeAt => new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt, _leaderships.HoldsUntil }.Min();
 
     /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
     public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
@@ -190,6 +190,11 @@ internal sealed class MemberSession
         {
             _renewals.Renew(now);
         }
+
+        if (now >= _leaderships.HoldsUntil)
+        {
+            _leaderships.SendReleased();
+        }
     }
 
     /// <summary>Sets why this member is unhealthy, or null if it is healthy. A change is sent to the coordinator immediately.</summary>
@@ -248,7 +253,7 @@ internal sealed class MemberSession
         {
             _shutdown.Begin();
             _renewals.Renew(now);
-            _leaderships.RequestReleaseOfAll();
+            _leaderships.RequestReleaseOfAll(now);
             _shutdown.Continue();
         }
     }

@@ -43,6 +43,9 @@ internal sealed record MemberSettings
     /// </summary>
     public IReadOnlySet<string> EndsWithServicesOf { get; init; } = ReadOnlySet<string>.Empty;
 
+    /// <summary>With more leaderships than this, a shutdown does not cause one message for each.</summary>
+    public int ManyLeaderships { get; init; } = 100;
+
     /// <summary>How long the channel may be silent before the member reconnects.</summary>
     public TimeSpan ReceiveTimeout => Timing.Lease / 2;
 

@@ -90,7 +90,11 @@ internal abstract record SessionMessage
     public sealed record Position(string Election, long Value) : SessionMessage;
 
     /// <summary>From a member: the session has stopped acting, and the channel is about to close.</summary>
-    public sealed record Goodbye : SessionMessage;
+    public sealed record Goodbye : SessionMessage
+    {
+        /// <summary>If set, the session's remaining leaderships are handed over with this reason, instead of one release each.</summary>
+        public string? HandOverReason { get; init; }
+    }
 
     /// <summary>From a member: an operator command. Resent with the same key until a result arrives.</summary>
     public sealed record CommandRequest(OperatorCommand Command) : SessionMessage;

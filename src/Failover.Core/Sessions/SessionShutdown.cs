@@ -21,7 +21,7 @@ internal sealed class SessionShutdown(
     /// <summary>Takes the next step once the last leadership is released.</summary>
     public void Continue()
     {
-        if (_phase != Phase.Releasing || !leaderships.IsEmpty)
+        if (_phase != Phase.Releasing || !(leaderships.IsEmpty || leaderships.CanHandOverAll))
         {
             return;
         }
@@ -29,7 +29,8 @@ internal sealed class SessionShutdown(
         if (channel.IsOpen)
         {
             _phase = Phase.SentGoodbye;
-            channel.Send(new SessionMessage.Goodbye());
+            leaderships.HandedOverAll();
+            channel.Send(new SessionMessage.Goodbye { HandOverReason = leaderships.IsEmpty ? null : ActingLeaderships.MemberIsStopping });
         }
         else if (lease.Until is null)
         {
@@ -40,11 +41,7 @@ internal sealed class SessionShutdown(
     /// <summary>Continues on a new channel. The session is still open, so an earlier goodbye message was lost.</summary>
     public void Resume()
     {
-        if (_phase == Phase.SentGoodbye)
-        {
-            channel.SendIfOpen(new SessionMessage.Goodbye());
-        }
-
+        _phase = _phase == Phase.SentGoodbye ? Phase.Releasing : _phase;
         Continue();
     }
 

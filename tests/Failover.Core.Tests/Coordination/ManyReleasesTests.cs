@@ -33,81 +33,20 @@ public sealed class ManyReleasesTests
         Assert.Equal((limit, promotions), (commands.Count, commands.Count(command => command is Command.Promote)));
     }
 
-    [Fact]
-    public void The_session_of_a_stopping_member_is_closed_once_it_has_released_everything()
-    {
-        _coordinator.Renew("a", leaving: true);
-        Release(_names);
-        _coordinator.Commit();
-
-        Assert.Equal(new Command.CloseSession(StateBuilder.Id("a"), VacancyCause.HandedOver, Reason), _coordinator.Commit()[0]);
-        _coordinator.CommitAll();
-        Assert.All(_names, name => AssertLeader(name, "b", VacancyCause.HandedOver));
-    }
-
-    [Fact]
-    public void A_member_that_is_not_stopping_keeps_its_session()
-    {
-        Release(_names);
-        _coordinator.CommitAll();
-
-        Assert.True(_coordinator.Log.State.IsOpen(StateBuilder.Id("a")));
-    }
-
-    /// <summary>Rule 4: a successor is promoted only after the leader has stopped acting.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_leadership_that_is_not_released_keeps_the_session_open(bool hasReleasedEarlierTerm)
+    public void A_goodbye_with_a_reason_hands_over_all_leaderships_with_one_command(bool failsOnce)
     {
-        _coordinator.Renew("a", leaving: true);
-        Release(_names[..^1]);
-        if (hasReleasedEarlierTerm)
+        _coordinator.Receive("a", new SessionMessage.Goodbye { HandOverReason = Reason });
+        if (failsOnce)
         {
-            _coordinator.Receive("a", new SessionMessage.Released(_names[^1], 0, VacancyCause.HandedOver, Reason, 0));
+            _coordinator.Fail();
+            _coordinator.At(100).Coordinator.Tick(_coordinator.Now);
         }
 
+        Assert.Equal(new Command.CloseSession(StateBuilder.Id("a"), VacancyCause.HandedOver, Reason), _coordinator.Commit()[0]);
         _coordinator.CommitAll();
-
-        Assert.Equal(StateBuilder.Id("a"), _coordinator.Log.State.Elections[_names[^1]].Leader);
-        Assert.All(_names[..^1], name => AssertLeader(name, "b", VacancyCause.HandedOver));
-    }
-
-    [Fact]
-    public void A_release_with_another_cause_keeps_it()
-    {
-        _coordinator.Renew("a", leaving: true);
-        Release(_names[..^1]);
-        _coordinator.Receive("a", new SessionMessage.Released(_names[^1], 1, VacancyCause.ServiceFailed, Reason, 0));
-        _coordinator.CommitAll();
-
-        AssertLeader(_names[^1], "b", VacancyCause.ServiceFailed);
-    }
-
-    /// <summary>Rule 4: the failed entry, or one before it, may hold a promotion that only the member has applied.</summary>
-    [Fact]
-    public void The_session_is_not_closed_while_the_outcome_of_an_entry_is_unknown()
-    {
-        _coordinator.Renew("a", leaving: true);
-        Release(_names);
-        _coordinator.Fail();
-        _coordinator.At(100).Coordinator.Tick(_coordinator.Now);
-
-        Assert.DoesNotContain(_coordinator.Commit(), command => command is Command.CloseSession);
-        Assert.IsType<Command.CloseSession>(_coordinator.Commit()[0]);
-    }
-
-    [Fact]
-    public void The_releases_outlast_a_failed_attempt_to_close_the_session()
-    {
-        _coordinator.Renew("a", leaving: true);
-        Release(_names);
-        _coordinator.Commit();
-        Assert.IsType<Command.CloseSession>(_coordinator.Fail()[0]);
-
-        _coordinator.At(100).Coordinator.Tick(_coordinator.Now);
-        _coordinator.CommitAll();
-
         Assert.All(_names, name => AssertLeader(name, "b", VacancyCause.HandedOver));
     }
 

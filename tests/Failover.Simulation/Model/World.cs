@@ -287,6 +287,7 @@ internal sealed class World
         Process = process,
         IsJoined = host.IsJoined,
         CanVote = host.CanVote,
+        ManyLeaderships = Settings.CommandsPerEntry,
         Registrations = Settings.IsWitness(host.Id)
             ? []
             : [.. Enumerable.Range(1, Settings.Elections)

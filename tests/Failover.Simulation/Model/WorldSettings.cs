@@ -28,7 +28,7 @@ internal sealed record WorldSettings
     /// <summary>The number of elections. Every member except the witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 
-    /// <summary>The maximum number of commands in an entry.</summary>
+    /// <summary>The maximum number of commands in an entry, and of leaderships that a stopping member releases one by one.</summary>
     public int CommandsPerEntry { get; init; } = Coordination.EntryPlan.MaxCommands;
 
     /// <summary>The index of a member that is never a candidate, or -1.</summary>

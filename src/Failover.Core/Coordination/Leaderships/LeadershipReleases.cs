@@ -77,12 +77,6 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
     /// <param name="isStateComplete">False if a member might act on a promotion that this coordinator has not applied.</param>
     public void Record(EntryPlan plan, bool isStateComplete)
     {
-        if (isStateComplete && _released.Count > plan.Limit && context.Links.All.Any(link => link.IsLeaving && TryClose(plan, link.Id)))
-        {
-            // The releases stay queued until the entry is applied, because it may fail.
-            return;
-        }
-
         var end = plan.Count + Math.Max(1, (plan.Limit - plan.Count) / 2);
         foreach (var (from, message) in _released.Values.ToArray())
         {
@@ -132,21 +126,6 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
             context.Send(link, new SessionMessage.Release(name, election.Term, cause, reason));
         }
     }
-
-    /// <summary>Closes the session of a stopping member that has released all its leaderships, to vacate them at once.</summary>
-    private bool TryClose(EntryPlan plan, SessionId session)
-    {
-        var releases = plan.State.Elections.Values.Where(election => election.Leader == session).Select(FindRelease).ToArray();
-        return releases.Length > plan.Limit
-            && releases[0]?.Reason is { } reason
-            && releases.All(release => release is { Cause: VacancyCause.HandedOver, QuarantineMs: 0 } && release.Reason == reason)
-            && plan.Add(new Command.CloseSession(session, VacancyCause.HandedOver, reason));
-    }
-
-    private SessionMessage.Released? FindRelease(ElectionState election) =>
-        _released.TryGetValue(election.Name, out var released) && released.From == election.Leader && released.Message.Term == election.Term
-            ? released.Message
-            : null;
 
     private (VacancyCause Cause, string Reason)? WhyRelease(ElectionState election, SessionId leader)
     {

@@ -11,7 +11,7 @@ namespace Failover.Coordination.Members;
 internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, ProcessWatch processes)
 {
     /// <summary>The sessions that sent a goodbye message, by member.</summary>
-    private readonly SortedDictionary<string, SessionId> _goodbyes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Command.CloseSession> _goodbyes = new(StringComparer.Ordinal);
 
     /// <summary>The sessions whose closing has been proposed. Their renewals are no longer confirmed (rule 3).</summary>
     private readonly HashSet<SessionId> _closing = [];
@@ -29,16 +29,18 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
         || (context.Voters.Count == 1 && !newer.IsJoined && (older.Lease is not { ExpiryOnly: true } || LeadsNothing(older, state)))
         || (older.EndPoint is not null && older.EndPoint == newer.EndPoint && LeadsNothing(older, state));
 
-    public void ReceivedGoodbye(SessionId session) => _goodbyes[session.Member] = session;
+    public void ReceivedGoodbye(SessionId session, string? handOverReason) => _goodbyes[session.Member] = handOverReason is null
+        ? new Command.CloseSession(session, VacancyCause.Goodbye, SessionEndText.ShutDown)
+        : new Command.CloseSession(session, VacancyCause.HandedOver, handOverReason);
 
     /// <summary>Closes the sessions that have certainly ended.</summary>
     public void CloseEnded(EntryPlan plan)
     {
-        foreach (var id in _goodbyes.Values.ToArray())
+        foreach (var close in _goodbyes.Values.ToArray())
         {
-            if (!plan.Add(new Command.CloseSession(id, VacancyCause.Goodbye, SessionEndText.ShutDown)))
+            if (!plan.Add(close))
             {
-                _goodbyes.Remove(id.Member);
+                _goodbyes.Remove(close.Id.Member);
             }
         }
 
@@ -72,7 +74,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
     public void Forget(SessionId session)
     {
         _closing.Remove(session);
-        if (_goodbyes.GetValueOrDefault(session.Member) == session)
+        if (_goodbyes.GetValueOrDefault(session.Member)?.Id == session)
         {
             _goodbyes.Remove(session.Member);
         }
