@@ -8,7 +8,7 @@ namespace Failover.Benchmarks;
 [UnsupportedOSPlatform("windows")]
 internal static class ScaleSuite
 {
-    private const int Runs = 3;
+    private const int Runs = 5;
 
     private static readonly string[] Elections = ["1", "100", "1000", "10000"];
     private static readonly int[] Members = [3, 5, 7];
