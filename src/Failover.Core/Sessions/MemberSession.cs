@@ -48,7 +48,8 @@ internal sealed class MemberSession
     public (string Member, TimeSpan At)? LastReceived => _channel.LastReceived;
 
     /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
-    public TimeSpan? WakeAt => new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt, _leaderships.HoldsUntil }.Min();
+    public TimeSpan? WakeAt =>
+        new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt, _leaderships.HoldsUntil }.Min();
 
     /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
     public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
