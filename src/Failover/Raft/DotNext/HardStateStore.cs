@@ -17,10 +17,13 @@ internal sealed class HardStateStore : IAsyncDisposable
     private readonly DataDirectory _directory;
     private readonly Action<Exception> _fail;
     private readonly HardStateFile _file;
+#pragma warning disable CA2213 // A caller that waits for a disposed semaphore never resumes, and it holds no handle.
     private readonly SemaphoreSlim _turn = new(1, 1);
+#pragma warning restore CA2213
     private volatile State _state;
     private volatile State _persisted;
     private Task _copying = Task.CompletedTask;
+    private bool _isClosed;
 
     public HardStateStore(DataDirectory directory, Action<Exception> fail)
     {
@@ -63,13 +66,15 @@ internal sealed class HardStateStore : IAsyncDisposable
     public ValueTask PersistAsync(CancellationToken token) =>
         IsPersisted ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
 
-    /// <summary>Completes the copies for earlier releases. DotNext's log must be closed first.</summary>
+    /// <summary>Completes a pending write and the copies for earlier releases. DotNext's log must be closed first.</summary>
     public async ValueTask DisposeAsync()
     {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        _isClosed = true;
+        _turn.Release();
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _directory.CopyHardState(_persisted.ToHardState());
         _file.Dispose();
-        _turn.Dispose();
     }
 
     /// <summary>Enforces that the Raft term never decreases, and that a vote is final within its Raft term.</summary>
@@ -90,6 +95,7 @@ internal sealed class HardStateStore : IAsyncDisposable
         await _turn.WaitAsync(token).ConfigureAwait(false);
         try
         {
+            ObjectDisposedException.ThrowIf(_isClosed, this);
             var state = _state;
             if (state == _persisted)
             {
@@ -105,7 +111,7 @@ internal sealed class HardStateStore : IAsyncDisposable
                 _copying = DiskThreads.RunAsync(Copy);
             }
         }
-        catch (Exception error) when (error is not OperationCanceledException)
+        catch (Exception error) when (error is not OperationCanceledException && !_isClosed)
         {
             _fail(error);
             throw;
