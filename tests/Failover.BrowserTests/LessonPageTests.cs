@@ -121,6 +121,24 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_event_log_shows_only_the_events_that_fit()
+    {
+        var snapshot = _lesson["fence off"]!;
+        foreach (var logged in snapshot["columns"]!.AsArray().SelectMany(column => column!["story"]!.AsArray()))
+        {
+            logged!["text"] = string.Join(' ', Enumerable.Repeat("This event needs two lines.", 5));
+        }
+
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(snapshot);
+
+        await _page.Button("Event log").ClickAsync();
+
+        Assert.InRange(await _view.Page.Locator("#story li:visible").CountAsync(), 5, 19);
+        Assert.Empty(await _page.LayoutProblemsAsync());
+    }
+
+    [Fact]
     public async Task A_fencing_experiment_without_a_late_write_says_so()
     {
         var result = _lesson["fence off"]!["results"]!.AsArray()[^1]!;

@@ -21,6 +21,11 @@ function showLog({ columns }, isSecret) {
   replace($('story'), events.map(({ at, text, column }) =>
     group('li', column.mode, make('time', `${at.toFixed(1)} s`), make('b', column.title), make('span', text))));
   say($('story-note'), isSecret ? 'New events are hidden until the class has decided' : '');
+
+  // Long events and a wrapped footer leave room for fewer lines.
+  const sheet = $('story').parentElement, lines = [...$('story').children];
+  for (const line of lines) line.hidden = false;
+  while (lines.length > 1 && sheet.scrollHeight > sheet.clientHeight) lines.pop().hidden = true;
 }
 
 function warningOf({ hasFence, isBusy, unasked, columns }) {
