@@ -71,10 +71,12 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
         await Expect(_page.Automatic.Locator(".countdown:visible")).ToHaveTextAsync(new Regex(@"^[01]\.\d sleft on n\d’s\slease$"));
         await _view.ScreenshotAsync($"lesson-countdown-{fault}");
         var lanes = await WaitForAsync(column =>
-            (string)column["mode"]! != "automatic" || column["experiment"]!["leases"]!.AsArray().Count > 1);
+            (string)column["mode"]! != "automatic" || column["experiment"]!["led"]!.AsArray().Count > 1);
 
-        var leases = lanes[0]["experiment"]!["leases"]!.AsArray();
-        Assert.True((double)leases[^2]!["expires"]! > (double)leases[^1]!["from"]!, leases.ToJsonString());
+        // Times are seconds ago. A late renewal starts a new series, so one leader may have several.
+        var (leases, led) = (lanes[0]["experiment"]!["leases"]!.AsArray(), lanes[0]["experiment"]!["led"]!.AsArray());
+        var last = leases.Last(lease => (double)lease!["from"]! > (double)led[^2]!["to"]!)!;
+        Assert.True((double)last["expires"]! > (double)led[^1]!["from"]!, $"{leases.ToJsonString()} {led.ToJsonString()}");
         await _page.EndFaultAsync();
         await _page.SettleAsync();
     }
