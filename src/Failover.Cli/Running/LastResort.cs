@@ -21,30 +21,32 @@ internal sealed class LastResort(int hidden)
     /// the other groups of the session $1. It uses only built-in commands, and no word that a pkill for the wrapper would match.
     /// </summary>
     /// <remarks>
-    /// The groups are suspended first and killed together. A supervisor that walks the process tree may kill this shell during its scan,
-    /// and would not find the children of a process that the shell has already killed.
+    /// It runs in the background of a shell that exits, which removes it from the wrapper's process tree. A supervisor that kills that
+    /// tree process by process misses the children of a process that ends meanwhile, so this shell must outlive it.
     /// </remarks>
     private const string Script = $$"""
         trap '' HUP INT QUIT TERM USR1 USR2
-        exec >/dev/null 2>&1
-        session=$1 group= groups=
-        while read -r line; do group=$line; done
-        [ -n "$group" ] || exit
-        suspend_group() { kill -STOP "-$1"; groups="$groups -$1"; }
-        [ "$group" = {{Starting}} ] || suspend_group "$group"
-        [ /proc/self -ef /proc/$$ ] && for file in /proc/[0-9]*/stat; do
-            last=
-            while read -r line; do last=$line; done <"$file"
-            set -- ${last##*") "}
-            [ "$4" = "$session" ] && [ "$3" != $$ ] && suspend_group "$3"
-        done
-        kill -9 $groups
+        exec >/dev/null 2>&1 3<&0
+        session=$1 group= listed=
+        [ /proc/self -ef /proc/$$ ] && listed=yes
+        {
+            while read -r line; do group=$line; done
+            [ -n "$group" ] || exit
+            [ "$group" = {{Starting}} ] || kill -9 "-$group"
+            [ -n "$listed" ] || exit
+            for file in /proc/[0-9]*/stat; do
+                last=
+                while read -r line; do last=$line; done <"$file"
+                set -- ${last##*") "}
+                [ "$4" = "$session" ] && [ "$3" != $$ ] && kill -9 "-$3"
+            done
+        } <&3 &
         """;
 
     private AnonymousPipeServerStream? _pipe;
 
-    /// <summary>The shell's process id, or 0.</summary>
-    public int Id { get; private set; }
+    /// <summary>The shell's process group, or 0. The process with this id has exited.</summary>
+    public int Group { get; private set; }
 
     /// <summary>Why the shell could not be started, or null.</summary>
     public string? Problem { get; private set; }
@@ -52,16 +54,15 @@ internal sealed class LastResort(int hidden)
     /// <summary>Announces that a program is about to start, and starts the shell unless it is running.</summary>
     public void Prepare()
     {
-        if (Id == 0 || UnixProcess.HasExited(Id))
+        if (!TryWrite(Starting))
         {
             Start();
+            TryWrite(Starting);
         }
-
-        Write(Starting);
     }
 
     /// <summary>Sets the group to kill, or 0 for none.</summary>
-    public void Watch(int group) => Write(group == 0 ? "" : $"{group}");
+    public void Watch(int group) => TryWrite(group == 0 ? "" : $"{group}");
 
     private void Start()
     {
@@ -71,23 +72,27 @@ internal sealed class LastResort(int hidden)
         try
         {
             string[] command = [Shell, "-c", Script.ReplaceLineEndings("\n"), "last-resort", $"{Environment.ProcessId}"];
-            (Id, Problem) = (UnixProcess.Spawn(command, hidden, (int)input.DangerousGetHandle()), null);
+            var id = UnixProcess.Spawn(command, hidden, (int)input.DangerousGetHandle());
+            var exit = UnixProcess.Wait(id);
+            (Group, Problem) = exit.Code == 0 ? (id, (string?)null) : throw new Win32Exception($"it {exit.Description}");
         }
         catch (Win32Exception error)
         {
-            (Id, Problem) = (0, $"{Shell} cannot be started ({error.Message})");
+            (Group, Problem) = (0, $"{Shell} cannot be started ({error.Message})");
         }
     }
 
-    private void Write(string line)
+    private bool TryWrite(string line)
     {
         try
         {
             _pipe?.Write(Encoding.ASCII.GetBytes(line + "\n"));
+            return _pipe is not null;
         }
         catch (IOException)
         {
             // The shell is not running. The next run starts another.
+            return false;
         }
     }
 }

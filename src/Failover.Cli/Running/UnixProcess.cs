@@ -11,8 +11,7 @@ internal static unsafe partial class UnixProcess
     private const short Flags = 0x02 | 0x04 | 0x08;
     private const int Interrupted = 4;
 
-    // WNOHANG and WUNTRACED, and the signal bits of a status. They are also the same on both platforms.
-    private const int NoHang = 1;
+    // WUNTRACED, and the signal bits of a status. They are also the same on both platforms.
     private const int Untraced = 2;
     private const int SignalBits = 0x7F;
 
@@ -68,9 +67,6 @@ internal static unsafe partial class UnixProcess
             throw new Win32Exception("it ended immediately");
         }
     }
-
-    /// <summary>Whether a child process has exited. If so, its id is no longer valid.</summary>
-    public static bool HasExited(int id) => WaitPid(id, out _, NoHang) != 0;
 
     private static int? WaitFor(int id, int options)
     {

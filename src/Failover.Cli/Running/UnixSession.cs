@@ -116,7 +116,10 @@ internal sealed partial class UnixSession(int guardian, Func<IEnumerable<int>> l
     }
 
     /// <summary>On macOS, getsid fails for a zombie.</summary>
-    private bool IsMember(int id) => id > 0 && id != guardian && id != _lastResort?.Id && GetSid(id) == guardian;
+    private bool IsMember(int id) => id > 0 && id != guardian && GetSid(id) == guardian && !IsLastResort(GetPgid(id));
+
+    /// <summary>The last resort's group has no leader, so a leader shows that its id has been reused.</summary>
+    private bool IsLastResort(int group) => group == _lastResort?.Group && GetSid(group) < 0;
 
     /// <summary>Whether a known group still exists. A leader in another session shows that its id has been reused.</summary>
     private bool Exists(int group) => UnixSignals.Send(-group, 0) && GetSid(group) is var session && (session < 0 || session == guardian);

@@ -68,6 +68,10 @@ public sealed class RunChaosTests : IAsyncDisposable
     {
         var run = await _cluster.StartAsync(["alpha"], RunCluster.LongLease);
 
+        // If the program ends during the walk, its children leave the tree and the supervisor misses them.
+        Signals.Send(_cluster[run.Member].Id, Signals.Stop);
+        Signals.Send(run.Guardian, Signals.Stop);
+        Signals.Send(run.Child, Signals.Kill);
         _cluster[run.Member].Kill(entireProcessTree: true);
 
         await _cluster.WaitUntilIdleAsync();
