@@ -111,11 +111,14 @@ class Demo:
 
     def start_cluster(self, policy: str) -> None:
         voters = ",".join(f"{member}=127.0.0.1:{self.reserve_port()}" for member in MEMBERS)
+
+        # By default, the same member could resume without approval: after its quarantine, or if its lease expired as well.
+        settings = [] if policy == "automatic" else ["--Failover:Elections:dispatcher:Promotion:ApproveReturn=true"]
         for member, url in zip(MEMBERS, self.urls):
             port = self.reserve_port()
             self.start(
                 *self.failover, "run", "dispatcher", "--member", member, "--members", voters, "--data", f"{self.directory}/{member}",
-                "--http", url, "--anonymous", "--policy", policy, "--advertise", f"http://127.0.0.1:{port}",
+                "--http", url, "--anonymous", "--policy", policy, *settings, "--advertise", f"http://127.0.0.1:{port}",
                 "--", sys.executable, "server.py", str(port), self.database)
         for name in ["w1", "w2", "w3"]:
             self.start(sys.executable, "worker.py", name, *self.urls)
@@ -146,7 +149,7 @@ class Demo:
             print("Press Enter to approve: ", end="", flush=True)
             sys.stdin.readline()
         arguments = ["approve", "dispatcher", "--server", self.urls[0], "--yes"]
-        print("$ failover", *arguments, flush=True)
+        print(f"$ failover {' '.join(arguments)}", flush=True)
         return subprocess.run([*self.failover, *arguments], env=self.environment).returncode == 0
 
     def wait_for(self, what: str, attempt: Callable[[], Any]) -> Any:

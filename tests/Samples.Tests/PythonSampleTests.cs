@@ -58,7 +58,7 @@ public sealed class PythonSampleTests : IAsyncDisposable
 
         Assert.Matches("All 20 results are correct, and the successor recorded [1-9]", Output);
         Assert.Contains("is stale, so the database rejected the write", Output, StringComparison.Ordinal);
-        Assert.Equal(policy == "operator-approved", Output.Contains("$ failover approve", StringComparison.Ordinal));
+        Assert.True(Output.Contains("$ failover approve", StringComparison.Ordinal) == (policy == "operator-approved"), Output);
     }
 
     private static string ReadCommandLine(string process)
