@@ -106,6 +106,7 @@ public sealed class ManyElectionsClusterTests
         var body = new { expected = reviewed.ToArray() };
 
         var preview = await BulkAsync(cluster, "approve", new { body.expected, dryRun = true });
+        Assert.All(preview.Results, result => Assert.True(result.Done || result.Election == "e0", result.Message));
         Assert.Equal((1_023, ""), (preview.Results.Count(result => result is { Done: true, IsDryRun: true }), Loads(cluster)));
         var approved = await BulkAsync(cluster, "approve", body, "once");
         var retried = await BulkAsync(cluster, "approve", body, "once");
@@ -183,8 +184,17 @@ public sealed class ManyElectionsClusterTests
             },
             options =>
             {
-                // A burst of a thousand commands on a busy machine must not replace the coordinator.
                 TolerantTimings.ApplyWithStableCoordinator(options);
+                if (elections >= 400)
+                {
+                    // On a busy machine, a burst of commands stalls a member for seconds. A new coordinator or a late renewal
+                    // would change the eligible candidates, which revises the requests.
+                    options.LeaseDuration = TimeSpan.FromMinutes(2);
+                    options.ElectionTimeoutLower = TimeSpan.FromSeconds(12);
+                    options.ElectionTimeoutUpper = TimeSpan.FromSeconds(15);
+                    options.RequestTimeout = options.ConnectTimeout = options.ElectionTimeoutLower / 4;
+                }
+
                 options.Quarantine.AfterResignation = TimeSpan.FromSeconds(1);
             });
         try
