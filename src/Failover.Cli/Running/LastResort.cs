@@ -22,7 +22,8 @@ internal sealed class LastResort(int hidden)
     /// </summary>
     /// <remarks>
     /// It runs in the background of a shell that exits, which removes it from the wrapper's process tree. A supervisor that kills that
-    /// tree process by process misses the children of a process that ends meanwhile, so this shell must outlive it.
+    /// tree process by process misses the children of a process that ends meanwhile, so this shell must outlive it. In the
+    /// background, $$ is still the id of the exited shell, and therefore of this process group.
     /// </remarks>
     private const string Script = $$"""
         trap '' HUP INT QUIT TERM USR1 USR2
@@ -73,8 +74,12 @@ internal sealed class LastResort(int hidden)
         {
             string[] command = [Shell, "-c", Script.ReplaceLineEndings("\n"), "last-resort", $"{Environment.ProcessId}"];
             var id = UnixProcess.Spawn(command, hidden, (int)input.DangerousGetHandle());
-            var exit = UnixProcess.Wait(id);
-            (Group, Problem) = exit.Code == 0 ? (id, (string?)null) : throw new Win32Exception($"it {exit.Description}");
+            if (UnixProcess.Wait(id) is { Code: not 0 } exit)
+            {
+                throw new Win32Exception($"it {exit.Description}");
+            }
+
+            (Group, Problem) = (id, null);
         }
         catch (Win32Exception error)
         {
