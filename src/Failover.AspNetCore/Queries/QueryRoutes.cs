@@ -21,8 +21,8 @@ internal sealed class QueryRoutes(ManagementApi api)
 
     public IEnumerable<FailoverRoute> All() =>
     [
-        Get("/status", "getStatus", "This member's view of the cluster.", typeof(ClusterStatus),
-            async (context, view) => await ResponseWriter.JsonAsync(context, await view.StatusAsync(), Json.ClusterStatus)),
+        Get("/status", "getStatus", "This member's view of the cluster. With a selector, most other elections are omitted.",
+            typeof(ClusterStatus), SendStatusAsync) with { Query = StatusExcerpt.Parameters, Problems = [400] },
         GetSelected("/elections", "getElections", "The selected elections that you may see; by default, all.",
             (_, _, elections) => Task.FromResult(elections), Json.IReadOnlyListElectionStatus),
         GetSelected("/explanations", "getExplanations", "The coordinator's explanation of each selected election.",
@@ -98,6 +98,12 @@ internal sealed class QueryRoutes(ManagementApi api)
                 return handle(context, api.ViewFor(caller));
             },
         };
+
+    private static async Task SendStatusAsync(HttpContext context, ClusterView view)
+    {
+        var excerpt = StatusExcerpt.Read(context.Request);
+        await ResponseWriter.JsonAsync(context, excerpt.Of(await view.StatusAsync(), context.RequestAborted), Json.ClusterStatus);
+    }
 
     private async Task ExplainAsync(HttpContext context, ClusterView view)
     {

@@ -28,10 +28,23 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
     /// <summary>Returns this command line with the given options changed.</summary>
     public string Repeat(params (string Option, string? Value)[] changes) => RepeatedLine.Of(Parse, changes);
 
+    public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken) =>
+        GetStatusAsync(StatusScope.Everything, cancellationToken);
+
+    public Task<ClusterStatus> GetCurrentStatusAsync(CancellationToken cancellationToken) =>
+        GetCurrentStatusAsync(StatusScope.Everything, cancellationToken);
+
+    public Task<ClusterStatus?> FindStatusAsync(CancellationToken cancellationToken) =>
+        FindStatusAsync(StatusScope.Everything, cancellationToken);
+
+    public Task<ClusterStatus> GetStatusAndWarnAsync(CancellationToken cancellationToken) =>
+        GetStatusAndWarnAsync(StatusScope.Everything, cancellationToken);
+
     /// <summary>Reads the status from a connected member, or from a disconnected one if no other responds.</summary>
-    public async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken)
+    public async Task<ClusterStatus> GetStatusAsync(StatusScope scope, CancellationToken cancellationToken)
     {
-        var first = await Client.GetAsync<ClusterStatus>("status", cancellationToken);
+        var route = $"status{scope.ToQuery()}";
+        var first = await Client.GetAsync<ClusterStatus>(route, cancellationToken);
         for (var (status, others) = (first, Client.ServerCount - 1); ; others--)
         {
             if (status.HasSession || others == 0)
@@ -40,15 +53,15 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
             }
 
             Client.NextServer();
-            status = await Client.GetAsync<ClusterStatus>("status", cancellationToken);
+            status = await Client.GetAsync<ClusterStatus>(route, cancellationToken);
         }
     }
 
     /// <summary>Reads the status for a command that must not act on a stale one.</summary>
     /// <exception cref="CliException">No queried member is connected to the cluster.</exception>
-    public async Task<ClusterStatus> GetCurrentStatusAsync(CancellationToken cancellationToken)
+    public async Task<ClusterStatus> GetCurrentStatusAsync(StatusScope scope, CancellationToken cancellationToken)
     {
-        var status = await GetStatusAsync(cancellationToken);
+        var status = await GetStatusAsync(scope, cancellationToken);
         return status.HasSession
             ? status
             : throw new CliException(ExitCode.Unreachable, OutageText.Of(status.Member, status.Outage))
@@ -58,11 +71,11 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
     }
 
     /// <summary>Reads the status, or returns null if that is denied: a user may have permission to operate but not to view.</summary>
-    public async Task<ClusterStatus?> FindStatusAsync(CancellationToken cancellationToken)
+    public async Task<ClusterStatus?> FindStatusAsync(StatusScope scope, CancellationToken cancellationToken)
     {
         try
         {
-            return await GetStatusAsync(cancellationToken);
+            return await GetStatusAsync(scope, cancellationToken);
         }
         catch (CliException error) when (error.ExitCode == ExitCode.Failed)
         {
@@ -71,9 +84,9 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
     }
 
     /// <summary>Reads the status for a command that displays part of it, and first reports an outage if there is one.</summary>
-    public async Task<ClusterStatus> GetStatusAndWarnAsync(CancellationToken cancellationToken)
+    public async Task<ClusterStatus> GetStatusAndWarnAsync(StatusScope scope, CancellationToken cancellationToken)
     {
-        var status = await GetStatusAsync(cancellationToken);
+        var status = await GetStatusAsync(scope, cancellationToken);
         StatusView.Warn(Printer, status);
         return status;
     }

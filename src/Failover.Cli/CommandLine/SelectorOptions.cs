@@ -84,6 +84,9 @@ internal sealed class SelectorOptions
             : throw NotFound($"No election matches both '{ArgumentOf(call)}' and --name.");
     }
 
+    /// <summary>Returns the part of the status that <see cref="Select(Call, ClusterStatus)"/> needs.</summary>
+    public StatusScope ScopeOf(Call call) => new(Narrowed(call) with { Names = [.. Named(call).Names, .. Narrowed(call).Names] });
+
     /// <summary>Returns the selector of <c>--name</c> alone.</summary>
     public ElectionSelector NamesOf(Call call) => new() { Names = call.Get(_names) ?? [] };
 
