@@ -9,7 +9,7 @@ internal sealed class ActingLeaderships(
 {
     public const string MemberIsStopping = "the member is stopping";
 
-    private const string HasLeft = "the member left the election";
+    public const string HasLeft = "the member left the election";
 
     /// <summary>The longest time for which a slow leader service delays the other releases of a stopping member.</summary>
     private static readonly TimeSpan MaxHoldTime = TimeSpan.FromMilliseconds(250);

@@ -1,153 +1,187 @@
 using Failover.Administration;
-using Failover.Operations;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>Which member sends which alert, and when.</summary>
+/// <summary>Which member sends which alert about a single election or the majority, and when.</summary>
 public sealed class AlertWatchTests
 {
-    private static readonly TimeSpan AlertDelay = TimeSpan.FromSeconds(30);
+    private readonly AlertScene _scene = new();
 
-    private readonly AlertWatch _watch = new(AlertDelay);
+    public AlertWatchTests() => _scene.Crash("orders");
 
     [Fact]
     public void The_coordinator_reports_a_lasting_vacancy_once()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n1"));
-        Assert.Empty(Evaluate(29, coordinator: "n1"));
-        var reported = Assert.Single(Evaluate(30, coordinator: "n1"));
+        Assert.Empty(_scene.Until(29));
+        var reported = Assert.Single(_scene.Until(30));
         Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
         Assert.Equal("orders has had no leader for 32 s (crash confirmed).", reported.Text);
-        Assert.Empty(Evaluate(31, coordinator: "n1"));
+        Assert.Null(reported.Elections);
+        Assert.Empty(_scene.Until(100));
 
         // The receiver is also notified of the new leader and the resolved alerts. The next vacancy is a new event.
-        var over = Assert.Single(Evaluate(32, coordinator: "n1", leader: "n2"));
-        Assert.Equal((Alert.LeadsAgain, "n2 leads orders again, in term 4."), (over.Event, over.Text));
+        _scene.Lead("orders");
+        var over = Assert.Single(_scene.Until(102));
+        Assert.Equal((Alert.LeadsAgain, "n2 leads orders again, in term 5."), (over.Event, over.Text));
         Assert.Equal([reported.Id], over.Ends);
-        Assert.Empty(Evaluate(32.5, coordinator: "n1", leader: "n2"));
-        Assert.Empty(Evaluate(33, coordinator: "n1"));
-        Assert.Single(Evaluate(63, coordinator: "n1"));
+        _scene.Crash("orders");
+        Assert.Empty(_scene.Until(132));
+        Assert.NotEqual(reported.Id, Assert.Single(_scene.Until(133)).Id);
+    }
+
+    [Fact]
+    public void A_leadership_between_two_evaluations_ends_one_vacancy_and_begins_another()
+    {
+        var reported = Assert.Single(_scene.Until(30));
+
+        _scene.Lead("orders");
+        _scene.Crash("orders");
+
+        var over = Assert.Single(_scene.Until(60));
+        Assert.Equal([reported.Id], over.Ends);
+        Assert.Equal("The reported vacancy of orders has ended, but another has begun.", over.Text);
+        Assert.Equal(Alert.NobodyLeads, Assert.Single(_scene.Until(61)).Event);
     }
 
     [Fact]
     public void An_abandoned_voter_alerts_at_once_and_only_once()
     {
-        var status = new ClusterStatus
-        {
-            ClusterId = "shop",
-            Member = "n2",
-            HasSession = false,
-            Index = 7,
-            Members = [],
-            Elections = [],
-            AuditCount = 0,
-            AuditHead = "",
-        };
+        _scene.HasSession = false;
+        _scene.Abandonment = "The cluster was recovered.";
 
-        var alert = Assert.Single(_watch.Evaluate(status, TimeSpan.Zero, "The cluster was recovered."));
+        var alert = Assert.Single(_scene.Until(0));
 
         Assert.Equal((Alert.HistoryAbandoned, "The cluster was recovered."), (alert.Event, alert.Text));
-        Assert.Empty(_watch.Evaluate(status, 10 * AlertDelay, "The cluster was recovered."));
+        Assert.Empty(_scene.Until(300));
+    }
+
+    [Theory]
+    [InlineData(35, 1)]
+    [InlineData(89, 1)]
+    [InlineData(90, 0)]
+    public void The_next_coordinator_repeats_an_alert_unless_its_predecessor_had_time_to_send_it(int changeAt, int repeated)
+    {
+        _scene.Coordinator = "n2";
+        Assert.Empty(_scene.Until(changeAt));
+
+        _scene.Coordinator = "n1";
+        Assert.Equal(repeated, _scene.Until(200).Count);
+
+        _scene.Lead("orders");
+        Assert.Equal(["shop/orders-after-term-4-1000"], Assert.Single(_scene.Until(201)).Ends);
     }
 
     [Fact]
-    public void The_next_coordinator_sends_an_alert_that_its_predecessor_had_no_time_to_send()
+    public void Coordinators_that_change_quickly_are_not_assumed_to_have_sent_an_alert()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n2"));
-        Assert.Empty(Evaluate(35, coordinator: "n2"));
-        Assert.Single(Evaluate(40, coordinator: "n1"));
+        for (var second = 25; second <= 200; second += 25)
+        {
+            _scene.Coordinator = _scene.Coordinator == "n2" ? "n3" : "n2";
+            Assert.Empty(_scene.Until(second));
+        }
+
+        _scene.Coordinator = "n1";
+
+        Assert.Single(_scene.Until(201));
     }
 
     [Fact]
-    public void The_next_coordinator_does_not_repeat_an_alert_that_its_predecessor_had_time_to_send()
+    public void A_new_coordinator_sends_an_alert_that_may_be_missing_before_it_resolves_it()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n2"));
-        Assert.Empty(Evaluate(30 + AlertWatch.Window.TotalSeconds, coordinator: "n2"));
-        Assert.Empty(Evaluate(200, coordinator: "n1"));
+        _scene.Coordinator = "n2";
+        _scene.Until(35);
+
+        _scene.Coordinator = "n1";
+        _scene.Lead("orders");
+
+        Assert.Equal([Alert.NobodyLeads, Alert.LeadsAgain], _scene.Until(36).Select(alert => alert.Event));
     }
 
     [Fact]
     public void An_alert_that_was_never_sent_is_not_resolved()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n1"));
-        Assert.Empty(Evaluate(29, coordinator: "n1", leader: "n2"));
+        Assert.Empty(_scene.Until(29));
+        _scene.Lead("orders");
+        Assert.Empty(_scene.Until(100));
     }
 
     [Fact]
-    public void Only_the_coordinator_reports_a_new_leader()
+    public void The_resolution_of_a_request_ends_only_the_alerts_that_were_sent()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n2"));
-        Assert.Empty(Evaluate(31, coordinator: "n2"));
-        Assert.Empty(Evaluate(32, coordinator: "n2", leader: "n2"));
+        _scene.Until(1);
+        _scene.OpenRequest("orders");
+        var opened = Assert.Single(_scene.Until(60));
+        _scene.Escalate("orders");
+        var escalated = Assert.Single(_scene.Until(61));
+        _scene.Lead("orders");
+
+        Assert.Equal(["shop/request-1-1002", "shop/request-1-1002-escalated"], Assert.Single(_scene.Until(62)).Ends);
+        Assert.Equal((Alert.RequestOpened, Alert.RequestEscalated), (opened.Event, escalated.Event));
+    }
+
+    [Fact]
+    public void A_vacancy_that_lasts_after_a_rejection_is_reported()
+    {
+        _scene.OpenRequest("orders");
+        Assert.Single(_scene.Until(60));
+
+        _scene.Reject("orders");
+
+        Assert.Empty(_scene.Until(90));
+        Assert.Equal(Alert.NobodyLeads, Assert.Single(_scene.Until(91)).Event);
+    }
+
+    [Fact]
+    public void A_member_that_is_not_the_coordinator_resolves_only_its_own_alerts()
+    {
+        var own = Assert.Single(_scene.Until(30));
+        _scene.Coordinator = "n2";
+        _scene.Crash("reports");
+        Assert.Empty(_scene.Until(200));
+
+        _scene.Lead("orders", "reports");
+
+        Assert.Equal([own.Id], Assert.Single(_scene.Until(201)).Ends);
     }
 
     [Fact]
     public void The_alert_of_a_removed_election_is_resolved()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n1"));
-        var sent = Assert.Single(Evaluate(30, coordinator: "n1"));
-        var status = new ClusterStatus
-        {
-            ClusterId = "shop",
-            Member = "n1",
-            Coordinator = "n1",
-            HasSession = true,
-            Index = 8,
-            Members = [],
-            AuditCount = 0,
-            AuditHead = "",
-            Elections = [],
-        };
+        var sent = Assert.Single(_scene.Until(30));
+        _scene.Remove("orders");
 
-        Assert.Equal([sent.Id], Assert.Single(_watch.Evaluate(status, TimeSpan.FromSeconds(31))).Ends);
-        Assert.Empty(_watch.Evaluate(status, TimeSpan.FromSeconds(90)));
+        Assert.Equal([sent.Id], Assert.Single(_scene.Until(90)).Ends);
     }
 
     [Fact]
     public void Without_a_majority_a_member_reports_only_its_own_outage()
     {
-        Assert.Empty(Evaluate(0, coordinator: "n1"));
-        Assert.Single(Evaluate(30, coordinator: "n1"));
-        Assert.Empty(Evaluate(40, coordinator: null, hasSession: false));
-        var reported = Assert.Single(Evaluate(70, coordinator: null, hasSession: false));
+        Assert.Single(_scene.Until(39));
+        _scene.HasSession = false;
+        Assert.Empty(_scene.Until(69));
+        var reported = Assert.Single(_scene.Until(79));
         Assert.Equal("shop/no-majority-after-7", reported.Id);
 
         // The vacancy is the same as before.
-        var over = Assert.Single(Evaluate(80, coordinator: "n2"));
+        _scene.HasSession = true;
+        var over = Assert.Single(_scene.Until(89));
         Assert.Equal(Alert.MajorityAgain, over.Event);
         Assert.Equal([reported.Id], over.Ends);
 
         // A second outage is a new event, so a receiver that deduplicates must not drop it.
-        Assert.Empty(Evaluate(90, coordinator: null, hasSession: false, index: 9));
-        Assert.Equal("shop/no-majority-after-9", Assert.Single(Evaluate(120, coordinator: null, hasSession: false, index: 9)).Id);
+        _scene.HasSession = false;
+        _scene.State = _scene.State with { Index = 9 };
+        Assert.Equal("shop/no-majority-after-9", Assert.Single(_scene.Until(120)).Id);
     }
 
-    private IReadOnlyList<Alert> Evaluate(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Evaluate(
-        new ClusterStatus
-        {
-            ClusterId = "shop",
-            Member = "n1",
-            Coordinator = coordinator,
-            HasSession = hasSession,
-            Index = index,
-            Members = [],
-            AuditCount = 0,
-            AuditHead = "",
-            Elections =
-            [
-                new ElectionStatus
-                {
-                    Name = "orders",
-                    Term = 4,
-                    Leader = leader is null ? null : new LeaderInfo(leader, 1, null, new Dictionary<string, string>()),
-                    Cause = VacancyCause.CrashConfirmed,
-                    Since = DateTimeOffset.FromUnixTimeSeconds(1000),
-                    DetectionMs = leader is null ? 2_000 : null,
-                    Policy = new PromotionPolicy(),
-                    Candidates = [],
-                    History = [],
-                },
-            ],
-        },
-        TimeSpan.FromSeconds(seconds));
+    [Fact]
+    public void A_majority_that_returns_just_before_the_alert_is_not_reported()
+    {
+        _scene.HasSession = false;
+        Assert.Empty(_scene.Until(29));
+
+        _scene.HasSession = true;
+
+        Assert.Empty(_scene.Until(30));
+    }
 }

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Failover.Administration;
 
 /// <summary>
-/// An event that needs an operator's attention, in the form sent to receivers. Its id is the same whichever member sends it, so receivers
-/// can deduplicate.
+/// An event that needs an operator's attention, in the form sent to receivers. Its id is derived from the replicated state, so receivers
+/// can deduplicate what several members send.
 /// </summary>
 internal sealed record Alert(string Id, string Event, string Cluster, string? Election, string Member, string Text)
 {
@@ -24,6 +24,14 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     /// <summary>The voter that the event is about, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Voter { get; init; }
+
+    /// <summary>How many elections of a partition set or group the alert covers; null for any other alert.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Count { get; init; }
+
+    /// <summary>The stored names of the first of those elections, sorted; null for any other alert.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Elections { get; init; }
 
     /// <summary>The ids of the alerts that this event resolves, so that a pager can close them; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

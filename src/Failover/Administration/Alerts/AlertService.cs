@@ -41,12 +41,16 @@ internal sealed class AlertService(
 
         Task EvaluateAsync(CancellationToken cancellationToken)
         {
-            var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
-            foreach (var alert in watch.Evaluate(status, now, feed.Abandonment)
+            // The status is read first, so that the state is not older than the session that the status reports.
+            var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
+            foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
                 .Concat(voters.Evaluate(status, state, now))
                 .Concat(registrations.Evaluate(status, state, now)))
             {
-                Array.ForEach(deliveries, delivery => delivery.Post(alert));
+                foreach (var delivery in deliveries)
+                {
+                    delivery.Post(alert);
+                }
             }
 
             return Task.CompletedTask;

@@ -1,0 +1,169 @@
+using Failover.Administration;
+using Failover.Sessions;
+
+namespace Failover.Tests.Administration;
+
+/// <summary>The alerts of partition sets and groups are few, and still cover every lasting vacancy and every request.</summary>
+public sealed class BatchedAlertTests
+{
+    private readonly AlertScene _scene = new();
+
+    public BatchedAlertTests() =>
+        _scene.State = _scene.State with { PartitionSets = _scene.State.PartitionSets.Add("orders", new PartitionSet("orders", 4)) };
+
+    [Fact]
+    public void A_crash_raises_one_alert_that_resolves_when_its_partitions_have_a_leader()
+    {
+        _scene.Lead("orders.0");
+        _scene.Crash("orders.1", "orders.2", "orders.3");
+        Assert.Empty(_scene.Until(29));
+        var alert = Assert.Single(_scene.Until(30));
+        Assert.Equal((Alert.NobodyLeads, "orders", 3), (alert.Event, alert.Election, alert.Count));
+        Assert.Equal("shop/orders.1-after-term-4-1000-nobody-leads", alert.Id);
+        Assert.Equal(
+            "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (crash confirmed): orders.1, orders.2, orders.3.",
+            alert.Text);
+
+        _scene.Lead("orders.1", "orders.2");
+        Assert.Empty(_scene.Until(90));
+
+        _scene.Lead("orders.3");
+        var resolution = Assert.Single(_scene.Until(91));
+        Assert.Equal((Alert.LeadsAgain, "orders: 4 of 4 led; n2 4."), (resolution.Event, resolution.Text));
+        Assert.Equal([alert.Id], resolution.Ends);
+    }
+
+    [Theory]
+    [InlineData("orders.")]
+    [InlineData("tenant~")]
+    public void A_reported_vacancy_does_not_hide_later_ones(string prefix)
+    {
+        string[] healthy = [$"{prefix}1", $"{prefix}2", $"{prefix}3"];
+        _scene.Crash($"{prefix}0");
+        _scene.Lead(healthy);
+        var broken = Assert.Single(_scene.Until(100));
+
+        _scene.Crash(healthy);
+        Assert.Empty(_scene.Until(130));
+        var outage = Assert.Single(_scene.Until(131));
+        Assert.Equal(healthy, outage.Elections);
+        Assert.NotEqual(broken.Id, outage.Id);
+
+        _scene.Lead(healthy);
+        var resolution = Assert.Single(_scene.Until(200));
+        Assert.Equal([outage.Id], resolution.Ends);
+        Assert.EndsWith("but others remain.", resolution.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_first_request_is_reported_at_once_and_later_ones_after_the_batching_delay()
+    {
+        _scene.Crash("tenant~a", "tenant~b", "tenant~c", "tenant~d");
+        _scene.OpenRequest("tenant~a");
+        Assert.Equal(["tenant~a"], Assert.Single(_scene.Until(0)).Elections);
+
+        _scene.OpenRequest("tenant~b", "tenant~c", "tenant~d");
+        Assert.Empty(_scene.Until(10));
+        _scene.Lead("tenant~c");
+        Assert.Empty(_scene.Until(29));
+
+        Assert.Equal(["tenant~b", "tenant~d"], Assert.Single(_scene.Until(100)).Elections);
+    }
+
+    [Fact]
+    public void A_second_request_in_the_same_vacancy_is_a_new_alert()
+    {
+        _scene.Crash("tenant~a");
+        _scene.OpenRequest("tenant~a");
+        var first = Assert.Single(_scene.Until(60));
+
+        _scene.OpenRequest("tenant~a");
+
+        Assert.NotEqual(first.Id, Assert.Single(_scene.Until(61)).Id);
+    }
+
+    [Fact]
+    public void A_restarted_member_does_not_reuse_an_id_for_more_vacancies()
+    {
+        _scene.Crash("tenant~a");
+        var before = Assert.Single(_scene.Until(30));
+        _scene.Crash("tenant~b");
+
+        var after = Assert.Single(new AlertScene { State = _scene.State }.Until(30));
+
+        Assert.Equal(2, after.Count);
+        Assert.NotEqual(before.Id, after.Id);
+    }
+
+    [Fact]
+    public void A_request_after_a_leave_is_reported_only_if_the_vacancy_lasts()
+    {
+        _scene.Vacate(VacancyCause.HandedOver, ActingLeaderships.HasLeft, "tenant~deleted", "tenant~kept");
+        _scene.OpenRequest("tenant~deleted", "tenant~kept");
+        Assert.Empty(_scene.Until(10));
+        _scene.Remove("tenant~deleted");
+        Assert.Empty(_scene.Until(29));
+
+        var alert = Assert.Single(_scene.Until(30));
+
+        Assert.Equal(Alert.RequestOpened, alert.Event);
+        Assert.Equal(["tenant~kept"], alert.Elections);
+    }
+
+    [Fact]
+    public void A_request_after_a_shutdown_is_reported_at_once()
+    {
+        _scene.Vacate(VacancyCause.HandedOver, ActingLeaderships.MemberIsStopping, "tenant~a");
+        _scene.OpenRequest("tenant~a");
+
+        Assert.Single(_scene.Until(0));
+    }
+
+    [Theory]
+    [InlineData("cus_NffrFeUfNV2Hib", "cus_NffrFeUfNV2Hib")]
+    [InlineData("ann@example.com", "ann@example.com")]
+    [InlineData("<users/all>", @"\u{3c}users/all\u{3e}")]
+    [InlineData("@all", @"\u{40}all")]
+    [InlineData("[a](b)", @"[a\u{5d}(b)")]
+    [InlineData("a\"&b%c%", @"a\u{22}\u{26}b\u{25}c\u{25}")]
+    public void The_text_shows_a_key_without_markup_and_the_list_has_its_stored_name(string key, string shown)
+    {
+        var election = new ElectionKey("tenant", key).Election;
+        _scene.Crash(election);
+
+        var alert = Assert.Single(_scene.Until(30));
+
+        Assert.EndsWith($": tenant[\"{shown}\"].", alert.Text, StringComparison.Ordinal);
+        Assert.Equal([election], alert.Elections);
+    }
+
+    [Fact]
+    public void An_outage_of_50000_elections_is_one_short_alert()
+    {
+        _scene.Crash([.. Enumerable.Range(0, 50_000).Select(key => $"tenant~{key:d5}")]);
+
+        var alert = Assert.Single(_scene.Until(31));
+
+        Assert.Equal((50_000, 100), (alert.Count, alert.Elections!.Count));
+        Assert.EndsWith("tenant~00003, tenant~00004 and 49995 more.", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Keys_that_fail_one_after_another_are_each_covered_once_by_few_alerts_which_are_all_resolved()
+    {
+        string[] names = [.. Enumerable.Range(0, 300).Select(key => $"tenant~{key:d3}")];
+        List<Alert> sent = [];
+        for (var second = 0; second < names.Length; second++)
+        {
+            _scene.Crash(names[second]);
+            sent.AddRange(_scene.Until(second));
+        }
+
+        sent.AddRange(_scene.Until(299 + 30 + 30));
+        _scene.Lead(names);
+
+        Assert.Equal(names, sent.SelectMany(alert => alert.Elections!));
+        Assert.Equal(11, sent.Count);
+        Assert.Equal(sent.Select(alert => alert.Id), Assert.Single(_scene.Until(400)).Ends);
+    }
+}
