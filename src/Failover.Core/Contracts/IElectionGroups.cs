@@ -34,6 +34,10 @@ public interface IElectionGroups
     /// <param name="group">The name of the group.</param>
     /// <param name="keys">The keys. Duplicates are ignored.</param>
     /// <param name="cancellationToken">Cancels the wait, but does not undo the changes.</param>
+    /// <remarks>
+    /// The call waits at most the group's <c>StopTimeout</c> for leader services to stop, and only for the keys that it changes. A key
+    /// whose service is still running has no successor until that service ends. To follow a list periodically, prefer <c>UseKeys</c>.
+    /// </remarks>
     /// <exception cref="ArgumentException">The group is unknown, or a key is invalid. Nothing has changed.</exception>
     /// <exception cref="FailoverException">
     /// The cluster has reached its limit of elections. The keys that did not fit are not joined, and all other changes are made. If this

@@ -6,8 +6,6 @@ namespace Failover.Configuration;
 /// <summary>Collects warnings about valid but doubtful options, for the log.</summary>
 internal static class ConfigurationAdvice
 {
-    private const int MaxTypoDistance = 2;
-
     /// <summary>Each check compares a name with all registered elections, of which there may be thousands.</summary>
     private const int MaxTypoChecks = 20;
 
@@ -68,7 +66,7 @@ internal static class ConfigurationAdvice
         string[] unknown = [.. options.Elections.Keys.Where(name => !known.Contains(name))];
         foreach (var name in unknown.Take(MaxTypoChecks))
         {
-            if (added.FirstOrDefault(election => IsTypo(name, election)) is { } intended)
+            if (Typos.FindIntended(name, added) is { } intended)
             {
                 yield return $"{section}:Elections:{name} defines a separate election that " +
                     $"exists only in the configuration; did you mean {intended}?";
@@ -83,11 +81,4 @@ internal static class ConfigurationAdvice
                 $"{section}:Candidate for all elections. If it should lead, set either to true, or call AddElection.";
         }
     }
-
-    // Numbered names such as shard1 and shard2 are similar on purpose.
-    private static bool IsTypo(string name, string election) =>
-        EditDistance.Between(name, election) <= Math.Min(MaxTypoDistance, election.Length / 3)
-        && WithoutDigits(name) != WithoutDigits(election);
-
-    private static string WithoutDigits(string name) => string.Concat(name.Where(c => !char.IsAsciiDigit(c)));
 }

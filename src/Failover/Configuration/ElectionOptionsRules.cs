@@ -20,6 +20,14 @@ internal static class ElectionOptionsRules
         }
 
         CheckPartitionSets(options, registrations, problems);
+        foreach (var source in registrations.KeySources.Values.Where(source => !registrations.Groups.Contains(source.Group)))
+        {
+            problems.Add(
+                $"Elections:{source.Group}",
+                null,
+                $"{source.Call} needs an election group. {GroupAdvice.Unknown(source.Group, registrations.Groups)}");
+        }
+
         var known = options.Elections.Count == 0
             ? "none is registered"
             : $"the registered elections are {string.Join(", ", options.Elections.Keys)}";

@@ -32,6 +32,9 @@ internal sealed class FailoverRegistrations
     /// <summary>The names of the election groups, in lower case. Each is configured like the election of that name.</summary>
     public HashSet<string> Groups { get; } = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>The key sources, by group.</summary>
+    public Dictionary<string, KeySourceUse> KeySources { get; } = [];
+
     /// <summary>The names of the built-in policies, followed by the custom ones.</summary>
     public List<string> PolicyNames { get; } =
         [PromotionPolicy.AutomaticName, PromotionPolicy.OperatorApprovedName, PromotionPolicy.WithinLimitsName];

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Failover.Elections;
@@ -31,6 +32,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Gauge<long> _snapshotSize;
     private readonly Counter<long> _handlerErrors;
     private readonly UpDownCounter<int> _stuckServices;
+    private readonly ConcurrentDictionary<string, bool> _isKeySourceFailing = [];
     private readonly Counter<long> _requests;
     private readonly Counter<long> _refusedRaftTerms;
     private readonly Counter<long> _alerts;
@@ -73,6 +75,8 @@ internal sealed class FailoverMetrics : IDisposable
         _snapshotSize = _meter.CreateGauge<long>("failover.snapshot.size", "By", "Size of the last snapshot.");
         _handlerErrors = _meter.CreateCounter<long>("failover.handler.errors", "{error}", "Leadership handlers that threw.");
         _stuckServices = _meter.CreateUpDownCounter<int>("failover.service.stuck", "{service}", "Leader services that do not stop.");
+        _meter.CreateObservableGauge(
+            "failover.key_source.failing", ObserveKeySources, "{source}", "Whether the latest read of a group's keys failed.");
         _requests = _meter.CreateCounter<long>("failover.requests", "{request}", "Promotion requests that were opened or escalated.");
         _meter.CreateObservableGauge(
             "failover.requests.open", ObserveOpenRequests, "{request}", "Promotion requests that are waiting for an operator.");
@@ -173,6 +177,8 @@ internal sealed class FailoverMetrics : IDisposable
 
     public void StuckServiceEnded(string election) => _stuckServices.Add(-1, _cluster, Election(election));
 
+    public void KeySourceChanged(string group, bool isFailing) => _isKeySourceFailing[NameSyntax.AllOf(group)] = isFailing;
+
     /// <inheritdoc />
     public void Dispose() => _meter.Dispose();
 
@@ -227,6 +233,9 @@ internal sealed class FailoverMetrics : IDisposable
 
     /// <summary>A member without a valid lease reports 0, because its view may be out of date.</summary>
     private int WhileConnected(int count) => _leaseRemaining() > TimeSpan.Zero ? count : 0;
+
+    private IEnumerable<Measurement<int>> ObserveKeySources() =>
+        _isKeySourceFailing.Select(source => new Measurement<int>(source.Value ? 1 : 0, _cluster, new(ElectionTag, source.Key)));
 
     private IEnumerable<Measurement<long>> ObserveLogSize() =>
         LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];

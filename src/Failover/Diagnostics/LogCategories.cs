@@ -8,6 +8,7 @@ internal static class LogCategories
     public const string CertificateStore = "Failover.Transport.CertificateStore";
     public const string ClusterPort = "Failover.Transport.ClusterPort";
     public const string DiskWatch = "Failover.Consensus.DiskWatch";
+    public const string ElectionGroups = "Failover.Hosting.ElectionGroups";
     public const string ElectionRegistry = "Failover.Hosting.ElectionRegistry";
     public const string EpochRegistry = "Failover.Consensus.MarkBook";
     public const string FailoverHostedService = "Failover.Hosting.FailoverHostedService";

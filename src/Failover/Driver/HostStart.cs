@@ -50,6 +50,9 @@ internal sealed class HostStart
         }
     }
 
+    /// <summary>Completes when startup has completed or was abandoned.</summary>
+    public Task Ended => _ended.Task;
+
     /// <summary>Records that the host is starting its services, with the token that it passes only to them.</summary>
     public void Begin(CancellationToken cancellationToken)
     {

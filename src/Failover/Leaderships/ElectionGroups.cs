@@ -1,7 +1,11 @@
 using Failover.Configuration;
 using Failover.Coordination.Members;
+using Failover.Diagnostics;
 using Failover.Driver;
+using Failover.Leases;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Leaderships;
 
@@ -13,8 +17,11 @@ internal sealed class ElectionGroups(
     ClusterSettings settings,
     DriverContext driver,
     ElectionRegistry registry,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
+    ILoggerFactory loggers,
     IHostApplicationLifetime? lifetime = null) : IElectionGroups
 {
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.ElectionGroups);
     private readonly Lock _gate = new();
 
     /// <summary>The latest candidacy of each election, by name. It may be leaving.</summary>
@@ -30,14 +37,25 @@ internal sealed class ElectionGroups(
     {
         var id = new ElectionKey(FindGroup(group), key);
         cancellationToken.ThrowIfCancellationRequested();
-        (JoinedElection Candidacy, Task<string?> Rejection) join;
+        bool isNew;
+        PendingJoin join;
         lock (_gate)
         {
-            CheckCanJoin(Find(id.Election) is null ? 1 : 0);
+            isNew = Find(id.Election) is null;
+            CheckCanJoin(isNew ? 1 : 0);
             join = Join(id);
         }
 
-        await WaitAsync([join], [], cancellationToken).ConfigureAwait(false);
+        try
+        {
+            await WaitForJoinsAsync(id.Group, [join], cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (isNew && join.Candidacy.Left is null && !IsStopping)
+        {
+            _logger.CancelledJoinRemains(id.Election);
+            throw;
+        }
+
         return join.Candidacy;
     }
 
@@ -56,23 +74,40 @@ internal sealed class ElectionGroups(
     {
         ArgumentNullException.ThrowIfNull(keys);
         group = FindGroup(group);
-        var wanted = keys.Distinct().Take(MemberLimits.Elections + 1).Select(key => new ElectionKey(group, key)).ToHashSet();
-        cancellationToken.ThrowIfCancellationRequested();
-        (JoinedElection, Task<string?>)[] joins;
-        Task[] leaves;
+        var wanted = ReadKeys(group, keys, cancellationToken);
+        PendingJoin[] repeated;
+        KeyChanges changes;
         lock (_gate)
         {
-            JoinedElection[] known = [.. _latest.Values.Where(joined => joined.Key.Group == group)];
-            CheckCanJoin(wanted.Count - known.Count(joined => joined.Left is null));
-            leaves = [.. known.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
-            joins = [.. wanted.Select(Join)];
-            if (driver.Settings.Groups.ContainsKey(group))
-            {
-                driver.Candidacies.Declare(group);
-            }
+            // A join that still waits for its turn may be behind a service that never stops.
+            ElectionKey[] kept = [.. wanted.Where(key => Find(key.Election) is { Turn.IsCompleted: true })];
+            changes = Set(group, wanted);
+            repeated = [.. kept.Select(Join)];
         }
 
-        await WaitAsync(joins, leaves, cancellationToken).ConfigureAwait(false);
+        var turns = changes.Joins.Select(join => join.Candidacy.Turn);
+        await WaitForLeavesAsync(group, changes.Leaves.Concat(turns), cancellationToken).ConfigureAwait(false);
+        var sent = changes.Joins.Where(join => join.Candidacy.Turn.IsCompleted);
+        await WaitForJoinsAsync(group, [.. repeated, .. sent], cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Applies a successful read of a key source, without waiting for the cluster or a service. A join that the coordinator rejects is
+    /// reported like one that was made without a session, and is not undone.
+    /// </summary>
+    /// <param name="group">The name of a registered group, in lower case.</param>
+    /// <param name="keys">The valid keys of the read.</param>
+    /// <param name="isComplete">Whether these are the keys of the whole group, and not only those of this member.</param>
+    /// <exception cref="FailoverException">The keys exceed the limit of elections. Nothing has changed.</exception>
+    public void ApplyKeys(string group, IReadOnlySet<ElectionKey> keys, bool isComplete)
+    {
+        lock (_gate)
+        {
+            if (!IsStopping)
+            {
+                Set(group, keys);
+            }
+        }
     }
 
     /// <inheritdoc />
@@ -136,12 +171,30 @@ internal sealed class ElectionGroups(
         }
     }
 
-    private string FindGroup(string group) => ElectionKey.NormalizeGroup(group) is var name && settings.Groups.ContainsKey(name)
-        ? name
-        : throw new ArgumentException(
-            $"No election group '{group}' is registered. Registered groups: " +
-            $"{(settings.Groups.Count == 0 ? "none" : string.Join(", ", settings.Groups.Keys))}. Call AddElectionGroup(\"{group}\").",
-            nameof(group));
+    /// <summary>Stops after one key too many, so that an endless sequence cannot exhaust the memory.</summary>
+    private static HashSet<ElectionKey> ReadKeys(string group, IEnumerable<string> keys, CancellationToken cancellationToken)
+    {
+        HashSet<ElectionKey> read = [];
+        foreach (var key in keys)
+        {
+            read.Add(new ElectionKey(group, key));
+            if (read.Count > MemberLimits.Elections || cancellationToken.IsCancellationRequested)
+            {
+                break;
+            }
+        }
+
+        cancellationToken.ThrowIfCancellationRequested();
+        return read;
+    }
+
+    private string FindGroup(string group)
+    {
+        var name = ElectionKey.NormalizeGroup(group);
+        return settings.Groups.ContainsKey(name)
+            ? name
+            : throw new ArgumentException(GroupAdvice.Unknown(group, [.. settings.Groups.Keys]), nameof(group));
+    }
 
     private void CheckCanJoin(int additional)
     {
@@ -158,7 +211,22 @@ internal sealed class ElectionGroups(
         }
     }
 
-    private (JoinedElection, Task<string?>) Join(ElectionKey key)
+    /// <summary>Begins the joins and leaves that make this member's keys equal to the wanted ones. Call it under the lock.</summary>
+    private KeyChanges Set(string group, IReadOnlySet<ElectionKey> wanted)
+    {
+        JoinedElection[] current = [.. _latest.Values.Where(joined => joined.Key.Group == group && joined.Left is null)];
+        CheckCanJoin(wanted.Count - current.Length);
+        Task[] leaves = [.. current.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
+        PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(Join)];
+        if (driver.Settings.Groups.ContainsKey(group))
+        {
+            driver.Candidacies.Declare(group);
+        }
+
+        return new KeyChanges(joins, leaves);
+    }
+
+    private PendingJoin Join(ElectionKey key)
     {
         if (!_latest.TryGetValue(key.Election, out var joined) || joined.Left is not null)
         {
@@ -167,7 +235,7 @@ internal sealed class ElectionGroups(
         }
 
         var rejection = RunJoinAsync(joined);
-        return (joined, IsCalledBy(joined) ? Task.FromResult<string?>(null) : rejection);
+        return new PendingJoin(joined, IsCalledBy(joined) ? Task.FromResult<string?>(null) : rejection);
     }
 
     private async Task<string?> RunJoinAsync(JoinedElection joined)
@@ -207,19 +275,35 @@ internal sealed class ElectionGroups(
         }
     }
 
-    /// <summary>Waits for joins and leaves, and undoes the joins that the coordinator rejects.</summary>
-    private async Task WaitAsync(
-        (JoinedElection Candidacy, Task<string?> Rejection)[] joins, Task[] leaves, CancellationToken cancellationToken)
+    /// <summary>Waits for leaves, but at most for the group's StopTimeout.</summary>
+    private async Task WaitForLeavesAsync(string group, IEnumerable<Task> leaves, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await Task.WhenAll(leaves).WaitAsync(settings.Groups[group].StopTimeout, timeProvider, cancellationToken).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            // The leaves continue, and a service that does not stop is reported by its runner.
+        }
+    }
+
+    /// <summary>Waits for joins, and undoes those that the coordinator rejects.</summary>
+    private async Task WaitForJoinsAsync(string group, PendingJoin[] joins, CancellationToken cancellationToken)
     {
         var reasons = await Task.WhenAll(joins.Select(join => join.Rejection)).WaitAsync(cancellationToken).ConfigureAwait(false);
         var rejected = joins.Zip(reasons, (join, reason) => (join.Candidacy, Reason: reason))
             .Where(join => join.Reason is not null).ToArray();
-        await Task.WhenAll([.. leaves, .. rejected.Select(join => LeaveAsync(join.Candidacy))])
-            .WaitAsync(cancellationToken).ConfigureAwait(false);
         if (rejected is [var first, .. var others])
         {
+            await WaitForLeavesAsync(group, rejected.Select(join => LeaveAsync(join.Candidacy)), cancellationToken).ConfigureAwait(false);
             throw new FailoverException(
                 $"This member cannot join {first.Candidacy.Name}{(others is [] ? "" : $" and {others.Length} more")}: {first.Reason}.");
         }
     }
+
+    private readonly record struct PendingJoin(JoinedElection Candidacy, Task<string?> Rejection);
+
+    /// <summary>The joins and leaves that one call has begun.</summary>
+    private readonly record struct KeyChanges(PendingJoin[] Joins, Task[] Leaves);
 }

@@ -58,6 +58,8 @@ internal sealed class Harness : IAsyncDisposable
 
     public HostStart Start { get; }
 
+    public IServiceProvider Services => _services;
+
     public ShutdownSequence Shutdown => _services.GetRequiredService<ShutdownSequence>();
 
     public ClusterFeed Feed => _services.GetRequiredService<ClusterFeed>();

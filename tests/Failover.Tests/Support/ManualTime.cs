@@ -22,10 +22,15 @@ internal sealed class ManualTime : FakeTimeProvider
     /// <summary>Waits until a timer with exactly this due time has started, and lets it expire.</summary>
     public async Task PassAsync(TimeSpan dueTime)
     {
+        await WaitForTimerAsync(dueTime);
+        Advance(dueTime);
+    }
+
+    /// <summary>Waits until a timer with exactly this due time has started.</summary>
+    public async Task WaitForTimerAsync(TimeSpan dueTime)
+    {
         while (await _timers.Reader.ReadAsync().SoonAsync() != dueTime)
         {
         }
-
-        Advance(dueTime);
     }
 }

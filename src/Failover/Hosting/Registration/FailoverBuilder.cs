@@ -51,6 +51,25 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetKey());
     }
 
+    /// <summary>See <see cref="FailoverBuilderExtensions.UseKeys"/>.</summary>
+    public void UseKeys<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TSource>(
+        string group, TimeSpan interval, KeySourceOptions options)
+        where TSource : class, IElectionKeySource
+    {
+        var use = new KeySourceUse(typeof(TSource), ElectionKey.NormalizeGroup(group), interval, options);
+        CheckKeySourceTime(use, interval, nameof(interval));
+        CheckKeySourceTime(use, options.Timeout, nameof(options.Timeout));
+        if (!Registrations.KeySources.TryAdd(use.Group, use))
+        {
+            throw new ArgumentException(
+                $"{Registrations.KeySources[use.Group].Call} has already been called. A group has one key source, which returns all keys.",
+                nameof(group));
+        }
+
+        Services.TryAddScoped<TSource>();
+        AddHostedService<KeySourceService>();
+    }
+
     /// <summary>See <see cref="FailoverBuilderExtensions.AddPartitionedLeaderService"/>.</summary>
     public void AddPartitionedLeaderService<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>(
         PartitionSet set, Action<ElectionOptions>? configure)
@@ -141,6 +160,14 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         if (!IsDesignTime)
         {
             Services.AddHostedService<TService>();
+        }
+    }
+
+    private static void CheckKeySourceTime(KeySourceUse use, TimeSpan value, string name)
+    {
+        if (value < TimeSpan.FromMilliseconds(1) || value > TimeSpan.FromDays(1))
+        {
+            throw new ArgumentOutOfRangeException(name, value, $"{use.Call}: {name} must be from 1 ms to 1 day.");
         }
     }
 

@@ -46,7 +46,7 @@ public static class FailoverBuilderExtensions
     }
 
     /// <summary>
-    /// Declares a group of elections that the application joins and leaves while it runs, through <see cref="IElectionGroups"/>. Leader
+    /// Declares a group of elections, one for each key. The keys come from <see cref="UseKeys"/> or <see cref="IElectionGroups"/>. Leader
     /// services and handlers that are added under the group's name apply to each of its elections.
     /// </summary>
     /// <remarks>
@@ -64,6 +64,34 @@ public static class FailoverBuilderExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
         FailoverServices.GetOrAdd(builder.Services).AddElectionGroup(name, configure);
+        return builder;
+    }
+
+    /// <summary>
+    /// Keeps this member's elections in a group equal to the keys that a source returns. The source is read when the host has started, and
+    /// then periodically.
+    /// </summary>
+    /// <remarks>
+    /// If a read fails or times out, the member keeps its keys, and retries with a backoff from 1 s to 30 s. Each successful read also
+    /// undoes the changes that the application has made to the group through <see cref="IElectionGroups"/>.
+    /// </remarks>
+    /// <typeparam name="TSource">
+    /// The type of the source, which is resolved from a new scope for each read. If the application has registered it, that registration is
+    /// used.
+    /// </typeparam>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
+    /// <param name="group">The name of the group, which may be registered before or after this call.</param>
+    /// <param name="interval">The time between reads, from 1 ms to 1 day.</param>
+    /// <param name="configure">An optional delegate that changes the source's other settings.</param>
+    /// <exception cref="ArgumentException">The name or a time is invalid, or the group already has a key source.</exception>
+    public static IFailoverBuilder UseKeys<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TSource>(
+        this IFailoverBuilder builder, string group, TimeSpan interval, Action<KeySourceOptions>? configure = null)
+        where TSource : class, IElectionKeySource
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        var options = new KeySourceOptions();
+        configure?.Invoke(options);
+        FailoverServices.GetOrAdd(builder.Services).UseKeys<TSource>(group, interval, options);
         return builder;
     }
 

@@ -1,0 +1,16 @@
+namespace Failover;
+
+/// <summary>
+/// Lists the keys of an election group, such as the tenants in a database. Register it with <c>UseKeys</c>. It is resolved from a new
+/// dependency injection scope for each read, and reads never overlap.
+/// </summary>
+public interface IElectionKeySource
+{
+    /// <summary>Returns all current keys. This member joins their elections, and leaves the other elections of the group.</summary>
+    /// <param name="cancellationToken">Cancelled when the read has timed out, or the host is stopping.</param>
+    /// <returns>The keys; see <see cref="ElectionKey"/>. Duplicates are ignored, and invalid keys are skipped and logged.</returns>
+    /// <remarks>
+    /// If the list is unavailable, throw an exception: the member then keeps its keys and retries. An empty result leaves every election.
+    /// </remarks>
+    Task<IReadOnlyCollection<string>> GetKeysAsync(CancellationToken cancellationToken);
+}

@@ -1,0 +1,136 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Shared;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>Reads one group's key source periodically, and applies each successful read. A failed read changes nothing.</summary>
+internal sealed class KeySourceReader(
+    KeySourceUse use, ElectionGroups groups, IServiceScopeFactory scopes, FailoverMetrics metrics, TimeProvider time, ILogger logger)
+{
+    private const int MaxShownKeyLength = 40;
+
+    /// <summary>How long a cancelled read may take to end before it is logged as hung.</summary>
+    private static readonly TimeSpan CancellationGrace = TimeSpan.FromSeconds(5);
+
+    /// <summary>The keys of the last successful read.</summary>
+    private HashSet<ElectionKey> _keys = [];
+    private string _lastInvalidKeys = "";
+    private int _failures;
+
+    private string Source => use.Type.Name;
+
+    /// <summary>Runs until the token is cancelled. Never throws.</summary>
+    public Task RunAsync(CancellationToken stopping)
+    {
+        metrics.KeySourceChanged(use.Group, isFailing: false);
+        return new SupervisedLoop($"key source {Source}", SynchronizeAsync, time, logger)
+        {
+            StartsImmediately = true,
+            WaitForWork = WaitForNextReadAsync,
+            HangTimeout = use.Options.Timeout + CancellationGrace,
+            LogHang = OnHang,
+            LogFailure = OnFailure,
+        }.RunAsync(stopping);
+    }
+
+    /// <summary>After a failure, the loop's backoff replaces the interval, which may be too long to wait for the first keys.</summary>
+    private async ValueTask<bool> WaitForNextReadAsync(CancellationToken stopping)
+    {
+        if (_failures == 0)
+        {
+            await Task.Delay(use.Interval, time, stopping).ConfigureAwait(false);
+        }
+
+        return true;
+    }
+
+    private async Task SynchronizeAsync(CancellationToken stopping)
+    {
+        var keys = Validate(await ReadAsync(stopping).ConfigureAwait(false));
+        groups.ApplyKeys(use.Group, keys, isComplete: !use.Options.KeysDifferByMember);
+
+        var (previous, hadFailed) = (_keys, _failures > 0);
+        (_keys, _failures) = (keys, 0);
+        metrics.KeySourceChanged(use.Group, isFailing: false);
+        if (hadFailed)
+        {
+            logger.KeySourceRecovered(use.Group, Source, keys.Count);
+        }
+
+        var dropped = previous.Count(key => !keys.Contains(key));
+        if (dropped * 2 > previous.Count)
+        {
+            logger.MostKeysDropped(use.Group, Source, dropped, previous.Count);
+        }
+    }
+
+    private async Task<string?[]> ReadAsync(CancellationToken stopping)
+    {
+        using var timeout = new CancellationTokenSource(use.Options.Timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
+        var scope = scopes.CreateAsyncScope();
+        try
+        {
+            var source = (IElectionKeySource)scope.ServiceProvider.GetRequiredService(use.Type);
+            var keys = await source.GetKeysAsync(either.Token).ConfigureAwait(false)
+                ?? throw new InvalidOperationException("GetKeysAsync returned null. Return an empty collection if there are no keys.");
+
+            // The result of a read that ignored its timeout may be arbitrarily old.
+            either.Token.ThrowIfCancellationRequested();
+            return [.. keys];
+        }
+        catch (OperationCanceledException error) when (timeout.IsCancellationRequested && !stopping.IsCancellationRequested)
+        {
+            throw new TimeoutException(
+                $"The read took longer than KeySourceOptions.Timeout ({ConfigurationProblems.Show(use.Options.Timeout)}).", error);
+        }
+        finally
+        {
+            await scope.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Returns the valid keys, and logs the others unless the previous read had the same.</summary>
+    private HashSet<ElectionKey> Validate(string?[] keys)
+    {
+        HashSet<ElectionKey> valid = [];
+        List<string> invalid = [];
+        foreach (var key in keys.Distinct())
+        {
+            try
+            {
+                valid.Add(new ElectionKey(use.Group, key!));
+            }
+            catch (ArgumentException)
+            {
+                invalid.Add(key is null ? "null" : $"'{SafeText.Of(PlainText.Shorten(key, MaxShownKeyLength))}'");
+            }
+        }
+
+        invalid.Sort(StringComparer.Ordinal);
+        var invalidKeys = NameList.Of(invalid);
+        if (invalid.Count > 0 && invalidKeys != _lastInvalidKeys)
+        {
+            logger.InvalidKeysSkipped(use.Group, Source, invalidKeys);
+        }
+
+        _lastInvalidKeys = invalidKeys;
+        return valid;
+    }
+
+    private void OnHang()
+    {
+        metrics.KeySourceChanged(use.Group, isFailing: true);
+        logger.KeySourceHung(use.Group, Source, use.Options.Timeout.TotalSeconds, _keys.Count);
+    }
+
+    private void OnFailure(Exception error, TimeSpan delay)
+    {
+        _failures++;
+        metrics.KeySourceChanged(use.Group, isFailing: true);
+        logger.KeySourceFailed(error, use.Group, Source, _failures, _keys.Count, delay.TotalSeconds);
+    }
+}

@@ -1,0 +1,30 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>Runs the key sources of all groups, each independently of the others.</summary>
+internal sealed class KeySourceService(
+    FailoverRegistrations registrations,
+    ElectionGroups groups,
+    HostStart start,
+    IServiceScopeFactory scopes,
+    FailoverMetrics metrics,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
+    ILoggerFactory loggers) : BackgroundService
+{
+    /// <inheritdoc />
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // Like a leader service, a source may rely on the other hosted services, such as one that migrates its database.
+        await start.Ended.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var logger = loggers.CreateLogger(LogCategories.ElectionGroups);
+        var readers = registrations.KeySources.Values.Select(use => new KeySourceReader(use, groups, scopes, metrics, time, logger));
+        await Task.WhenAll(readers.Select(reader => reader.RunAsync(stoppingToken))).ConfigureAwait(false);
+    }
+}
