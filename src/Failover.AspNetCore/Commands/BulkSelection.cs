@@ -20,13 +20,18 @@ internal sealed record BulkSelection(
         }
     }
 
-    /// <summary>Validates the fields that name the elections.</summary>
+    /// <summary>Validates the fields that only a bulk command has.</summary>
     public static void Check(BulkBody body, string[] preconditions)
     {
         RejectEmpty(body.Select);
         if ((body.Select is null) == (body.Expected is null))
         {
             throw Reject("select", "specify the elections in either 'select' or 'expected'");
+        }
+
+        if (body is BulkPolicyBody { Policy: null, FollowsSettings: false })
+        {
+            throw Reject("policy", "'policy' is missing; to reset the elections to their settings, set 'followsSettings'");
         }
 
         CheckCount("expected", body.Expected?.Count ?? 0);

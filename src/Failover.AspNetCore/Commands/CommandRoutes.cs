@@ -62,7 +62,7 @@ internal sealed class CommandRoutes(ManagementApi api)
         {
             IsDrill = true,
             Check = body => NameRule.Check("target", body.Target),
-        }, BulkForms.HandOver),
+        }, BulkForms.Drill),
         .. Both(new CommandDefinition<PlainBody>("remove-election", HttpJson.Of<PlainBody>(), ReasonRule.Required,
             "Removes an election or a partition set of which no live member is a candidate. The first removal begins data format 3.",
             (name, _, by) => new OperatorCommand.RemoveElection(name, by))
@@ -122,7 +122,7 @@ internal sealed class CommandRoutes(ManagementApi api)
         new()
         {
             Method = HttpMethods.Post,
-            Pattern = $"/bulk/{command.Path}",
+            Pattern = $"/bulk/{form.Path}",
             AccessLevel = AccessLevel.Operate,
             Id = InCamelCase($"bulk-{command.Verb}"),
             Summary = $"Executes '{command.Path}' on many elections. Returns 200 with a result for each, even if some of them failed.",

@@ -29,22 +29,29 @@ internal sealed class ApproveCommand : DecisionCommand
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
 
-    protected override void Check(Call call, PromotionRequest request)
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Approve, new BulkApproveBody { Candidate = CandidateOf(call, election) }, election) is { } step
+            ? step with { Objection = FindObjection(call, election.Request!) }
+            : null;
+
+    protected override CliException? FindObjection(Call call, PromotionRequest request)
     {
-        if (request.Candidate is null && call.Get(_candidate) is null)
+        if (request.Candidate is not null || call.Get(_candidate) is not null)
         {
-            throw new CliException(ExitCode.Conflict, "There is no eligible candidate to approve.")
-            {
-                Outcome = OperatorOutcome.NotEligible,
-                Election = request.Election,
-                Request = request.Number,
-                Next =
-                [
-                    "Choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
-                    $"See why: failover explain {ShellWords.Quote(request.Election)}",
-                ],
-            };
+            return null;
         }
+
+        return new CliException(ExitCode.Conflict, "There is no eligible candidate to approve.")
+        {
+            Outcome = OperatorOutcome.NotEligible,
+            Election = request.Election,
+            Request = request.Number,
+            Next =
+            [
+                "Choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
+                $"See why: failover explain {ShellWords.Quote(request.Election)}",
+            ],
+        };
     }
 
     protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed)

@@ -1,48 +1,51 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace Failover.Cli.Commands;
 
-/// <summary>
-/// Sends one command for each of several elections. Commands that differ only in the state that they expect share a bulk request. A server
-/// of an earlier release has no bulk endpoints, and receives them one at a time.
-/// </summary>
-internal sealed class BulkSender(Call call, string key)
+/// <summary>Sends the steps of a command on several elections: in batches, or one at a time if the server has no bulk endpoints.</summary>
+/// <param name="call">The invocation.</param>
+/// <param name="key">The idempotency key, from which each election's key is derived.</param>
+/// <param name="complete">Adds the fields that all commands share to a body.</param>
+internal sealed class BulkSender(Call call, string key, Func<CommandBody, CommandBody> complete)
 {
-    /// <summary>A burst of promotions can delay a candidate's lease renewals, which makes it ineligible for the remaining ones.</summary>
-    private const int MaxBatch = 128;
-
     private readonly Dictionary<string, (OperatorOutcome? Outcome, string Message)> _results = [];
     private bool _isEarlierRelease;
 
     /// <summary>The error after which nothing more was sent, because each further request would wait for its own timeout.</summary>
     public CliException? Outage { get; private set; }
 
-    /// <summary>Sends the plans, and returns the result for each election.</summary>
-    public async Task<IReadOnlyDictionary<string, (OperatorOutcome? Outcome, string Message)>> SendAsync(
-        IEnumerable<Plan> plans, CancellationToken cancellationToken)
+    /// <summary>Sends the steps, and returns a report for each.</summary>
+    public async Task<IReadOnlyList<ElectionReport>> SendAsync(IReadOnlyList<BulkStep> steps, CancellationToken cancellationToken)
     {
-        foreach (var batch in plans.GroupBy(plan => Split(plan).Shared).SelectMany(group => group.Chunk(MaxBatch)))
+        var groups = steps.Where(step => step.Objection is null).GroupBy(step => step.Body);
+        foreach (var batch in groups.SelectMany(group => group.Chunk(BulkExecution.MaxCommandsAtOnce)))
         {
             if (!_isEarlierRelease)
             {
                 await TryAsync(batch, () => SendTogetherAsync(batch, cancellationToken));
             }
 
-            foreach (var plan in _isEarlierRelease ? batch : [])
+            if (_isEarlierRelease)
             {
-                await TryAsync([plan], () => SendAloneAsync(plan, cancellationToken));
+                foreach (var step in batch)
+                {
+                    await TryAsync([step], () => SendAloneAsync(step, cancellationToken));
+                }
             }
         }
 
-        return _results;
+        return [.. steps.Select(ReportOf)];
     }
 
-    private async Task TryAsync(Plan[] plans, Func<Task> send)
+    private ElectionReport ReportOf(BulkStep step)
+    {
+        var (outcome, message) = step.Objection is { } error ? (error.Outcome, error.Message) : _results[step.Expected.Election];
+        return new ElectionReport(step.Expected.Election, step.Expected.Request, step.Expected.Revision, outcome, message);
+    }
+
+    private async Task TryAsync(BulkStep[] steps, Func<Task> send)
     {
         if (Outage is not null)
         {
-            Record(plans, OperatorOutcome.Unavailable, "not sent");
+            Record(steps, OperatorOutcome.Unavailable, "not sent");
             return;
         }
 
@@ -53,17 +56,17 @@ internal sealed class BulkSender(Call call, string key)
         catch (CliException error)
         {
             Outage = error.ExitCode == ExitCode.Unreachable ? error : null;
-            Record(plans, error.Outcome, error.Message);
+            Record(steps, error.Outcome, error.Message);
         }
     }
 
-    private async Task SendTogetherAsync(Plan[] plans, CancellationToken cancellationToken)
+    private async Task SendTogetherAsync(BulkStep[] steps, CancellationToken cancellationToken)
     {
-        var body = Split(plans[0]).Shared with { Expected = [.. plans.Select(plan => Split(plan).Expected)] };
+        var body = complete(steps[0].Body with { Expected = [.. steps.Select(step => step.Expected)] });
         try
         {
-            var bulk = await call.Client.ExecuteAsync<BulkResult>($"bulk/{plans[0].Action}", body, key, cancellationToken);
-            Record(plans, OperatorOutcome.Unknown, "the response has no result for this election");
+            var bulk = await call.Client.ExecuteAsync<BulkResult>($"bulk/{steps[0].Path}", body, key, cancellationToken);
+            Record(steps, OperatorOutcome.Unknown, "the response has no result for this election");
             foreach (var denied in bulk.Denied)
             {
                 _results[denied] = (null, "you may see this election, but not operate it");
@@ -82,41 +85,21 @@ internal sealed class BulkSender(Call call, string key)
         }
     }
 
-    private async Task SendAloneAsync(Plan plan, CancellationToken cancellationToken)
+    private async Task SendAloneAsync(BulkStep step, CancellationToken cancellationToken)
     {
-        var expected = Split(plan).Expected;
-        var derived = SHA256.HashData(Encoding.UTF8.GetBytes($"{key} {expected.Election} {expected.Request} {expected.Revision}"));
-        var result = await call.Client.ExecuteAsync(plan.Route, plan.Body, Convert.ToHexStringLower(derived, 0, 16), cancellationToken);
-        Record([plan], result.Outcome, result.Message);
+        const int KeyLength = 32;
+        var expected = step.Expected;
+        var derived = BulkExecution.DeriveKey(key, $"{expected.Election} {expected.Request} {expected.Revision}")[..KeyLength];
+        var plan = Plan.ForElection(expected.Election, step.Path, complete(step.SingleBody), prompt: "");
+        var result = await call.Client.ExecuteAsync(plan.Route, plan.Body, derived, cancellationToken);
+        Record([step], result.Outcome, result.Message);
     }
 
-    private void Record(Plan[] plans, OperatorOutcome? outcome, string message)
+    private void Record(BulkStep[] steps, OperatorOutcome? outcome, string message)
     {
-        foreach (var plan in plans)
+        foreach (var step in steps)
         {
-            _results[plan.Subject] = (outcome, message);
+            _results[step.Expected.Election] = (outcome, message);
         }
-    }
-
-    /// <summary>Separates the fields that a bulk request has once from those that it has for each election.</summary>
-    private static (BulkBody Shared, ExpectedElection Expected) Split(Plan plan)
-    {
-        var one = new ExpectedElection { Election = plan.Subject };
-        (BulkBody shared, ExpectedElection expected) = plan.Body switch
-        {
-            ApproveBody body => (
-                new BulkApproveBody { Candidate = body.Candidate, Force = body.Force },
-                one with { Request = body.Request, Revision = body.Revision }),
-            RejectBody body => (new BulkBody(), one with { Request = body.Request, Revision = body.Revision }),
-            PromoteBody body => (new BulkPromoteBody { Candidate = body.Candidate }, one with { Term = body.ExpectedTerm }),
-            TargetBody body => (new BulkTargetBody { Target = body.Target }, one with { Term = body.ExpectedTerm }),
-            ResignBody body => (new BulkBody(), one with { Term = body.ExpectedTerm }),
-            PauseBody body => (new BulkPauseBody { DurationMs = body.DurationMs }, one),
-            PolicyBody body => (
-                new BulkPolicyBody { Policy = body.Policy, FollowsSettings = body.FollowsSettings },
-                one with { PolicyRevision = body.ExpectedRevision }),
-            _ => (new BulkBody(), one),
-        };
-        return (shared with { Reason = plan.Body.Reason, DryRun = plan.Body.DryRun }, expected);
     }
 }

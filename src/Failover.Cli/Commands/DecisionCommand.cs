@@ -46,11 +46,6 @@ internal abstract class DecisionCommand : ElectionCommand
     protected sealed override IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status, List<ElectionReport> reports) =>
         _pinned.IsSet(call) ? _pinned.Select(call, status, reports) : base.Select(call, status, reports);
 
-    protected sealed override bool AppliesTo(Call call, ElectionStatus election) => election.Request is not null;
-
-    protected sealed override ElectionReport ReportOf(ElectionStatus election) =>
-        base.ReportOf(election) with { Request = election.Request!.Number, Revision = election.Request.Revision };
-
     protected sealed override void Summarize(Call call, IReadOnlyList<ElectionStatus> elections)
     {
         RequestView.Summarize(call.Printer, [.. elections.Select(election => election.Request!)]);
@@ -90,7 +85,11 @@ internal abstract class DecisionCommand : ElectionCommand
             };
         }
 
-        Check(call, request);
+        if (FindObjection(call, request) is { } objection)
+        {
+            throw objection;
+        }
+
         return Pinned(call, election.Name, request.Number, request.Revision, candidate, request.Candidate?.Member);
     }
 
@@ -113,10 +112,8 @@ internal abstract class DecisionCommand : ElectionCommand
         ];
     }
 
-    /// <summary>Fails early with better advice than the cluster would give.</summary>
-    protected virtual void Check(Call call, PromotionRequest request)
-    {
-    }
+    /// <summary>Returns an error with better advice than the cluster would give, or null.</summary>
+    protected virtual CliException? FindObjection(Call call, PromotionRequest request) => null;
 
     /// <summary>Prints warnings before the prompt. Each election has an open request.</summary>
     protected virtual void Warn(Call call, IReadOnlyList<ElectionStatus> elections)

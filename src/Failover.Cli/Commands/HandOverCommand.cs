@@ -29,8 +29,8 @@ internal sealed class HandOverCommand : ElectionCommand
         "handed over",
         CandidateOf(call) is { } target ? $"vacant, or already led by {target}" : "vacant");
 
-    protected override bool AppliesTo(Call call, ElectionStatus election) =>
-        election.Leader is { } leader && leader.Member != CandidateOf(call, election);
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.HandOver, new BulkTargetBody { Target = CandidateOf(call, election) }, election);
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {

@@ -19,10 +19,13 @@ internal sealed class PauseCommand : ElectionCommand
 
     protected override BulkWording WordingOf(Call call) => new(count => $"Pause {count}?", "paused", "already paused");
 
-    protected override bool AppliesTo(Call call, ElectionStatus election) => election.Pause is null;
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Pause, new BulkPauseBody { DurationMs = DurationMsOf(call) }, election);
 
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "pause", new PauseBody { DurationMs = (long?)call.Get(_for)?.TotalMilliseconds }, $"Pause {election}?");
+        Plan.ForElection(election, "pause", new PauseBody { DurationMs = DurationMsOf(call) }, $"Pause {election}?");
+
+    private long? DurationMsOf(Call call) => (long?)call.Get(_for)?.TotalMilliseconds;
 }

@@ -6,9 +6,6 @@ internal sealed record Plan(string Route, CommandBody Body, string Prompt)
     /// <summary>The election or member that the command applies to, if any.</summary>
     public string Subject { get; private init; } = "";
 
-    /// <summary>The last segment of the route.</summary>
-    public string Action => Route[(Route.LastIndexOf('/') + 1)..];
-
     /// <summary>Options that fix the values that were looked up, so that a retry sends the same request.</summary>
     public IReadOnlyList<(string Option, string? Value)> Pins { get; init; } = [];
 

@@ -25,6 +25,12 @@ internal abstract class PolicyCommand : ElectionCommand
 
     protected sealed override BulkWording WordingOf(Call call) => new(PromptFor, "changed");
 
+    protected sealed override BulkStep? StepOf(Call call, ElectionStatus election)
+    {
+        var body = BodyOf(call, election);
+        return BulkStep.Of(BulkForms.Policy, new BulkPolicyBody { Policy = body.Policy, FollowsSettings = body.FollowsSettings }, election);
+    }
+
     protected sealed override Plan MakePlan(Call call, ElectionStatus election)
     {
         var revision = call.Get(_revision) ?? election.PolicyRevision;

@@ -34,7 +34,8 @@ internal sealed class PromoteCommand : ElectionCommand
     protected override BulkWording WordingOf(Call call) =>
         new(count => $"Promote {CandidateOf(call)} in {count}?", "promoted", "not vacant");
 
-    protected override bool AppliesTo(Call call, ElectionStatus election) => election.Leader is null;
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Promote, new BulkPromoteBody { Candidate = CandidateOf(call, election)! }, election);
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {

@@ -14,6 +14,8 @@ internal sealed class RejectCommand() : DecisionCommand(
     protected override BulkWording WordingOf(Call call) =>
         BulkWording.ForRequests(count => $"Reject {count}, each at the revision shown?", "rejected");
 
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) => BulkStep.Of(BulkForms.Reject, new BulkBody(), election);
+
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
         if (elections.Where(IsLastCandidate).Select(election => election.Name).ToArray() is [_, ..] names)

@@ -32,6 +32,9 @@ internal sealed class RemoveElectionCommand : SelectorCommand
         return [.. selected.Where(election => !partial.Contains(NameOf(election)))];
     }
 
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Remove, new BulkBody(), election)! with { Expected = new ExpectedElection { Election = NameOf(election) } };
+
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(NameOf(election));
 
     protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)

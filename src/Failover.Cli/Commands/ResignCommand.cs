@@ -18,9 +18,12 @@ internal sealed class ResignCommand : ElectionCommand
 
     protected override IEnumerable<Option> SingleOptions => [_term];
 
+    protected override bool ReleasesLeaders => true;
+
     protected override BulkWording WordingOf(Call call) => new(count => $"Make the leaders of {count} resign?", "released", "vacant");
 
-    protected override bool AppliesTo(Call call, ElectionStatus election) => election.Leader is not null;
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Resign, new BulkBody(), election);
 
     protected override string HandOverCommandOf(Call call) => $"failover hand-over {Selector.WordsOf(call)}";
 

@@ -10,7 +10,8 @@ internal sealed class ResumeCommand() : ElectionCommand(
 {
     protected override BulkWording WordingOf(Call call) => new(count => $"Resume {count}?", "resumed", "not paused");
 
-    protected override bool AppliesTo(Call call, ElectionStatus election) => election.Pause is not null;
+    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
+        BulkStep.Of(BulkForms.Resume, new BulkBody(), election);
 
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 

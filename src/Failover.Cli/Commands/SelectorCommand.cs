@@ -30,15 +30,15 @@ internal abstract class SelectorCommand : ClusterCommand
     /// <exception cref="CliException">The command cannot succeed in that state.</exception>
     protected abstract Plan MakePlan(Call call, ElectionStatus election);
 
-    /// <summary>Whether the command applies to a selected election. The others are skipped, which is no failure.</summary>
-    protected virtual bool AppliesTo(Call call, ElectionStatus election) => true;
+    /// <summary>Returns the step for one of several elections, or null if the command does not apply to it, which is no failure.</summary>
+    protected abstract BulkStep? StepOf(Call call, ElectionStatus election);
+
+    /// <summary>Whether the command removes the leaders without choosing their successors.</summary>
+    protected virtual bool ReleasesLeaders => false;
 
     /// <summary>Selects the elections. The reports are for parts of the selection that are known to fail.</summary>
     protected virtual IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status, List<ElectionReport> reports) =>
         Selector.Select(call, status);
-
-    /// <summary>Identifies one of several elections in the results. The outcome is added later.</summary>
-    protected virtual ElectionReport ReportOf(ElectionStatus election) => new(election.Name, null, null, null, "");
 
     /// <summary>Prints what the user must review before the command applies to several elections.</summary>
     protected virtual void Summarize(Call call, IReadOnlyList<ElectionStatus> elections) => ElectionGrid.Summarize(call.Printer, elections);
@@ -55,23 +55,20 @@ internal abstract class SelectorCommand : ClusterCommand
 
         var (wording, reports) = (WordingOf(call), new List<ElectionReport>());
         var selected = Select(call, await call.GetCurrentStatusAsync(cancellationToken), reports);
-        ElectionStatus[] elections = [.. selected.Where(election => AppliesTo(call, election))];
-        var steps = elections.Select(election => Prepare(call, election)).DistinctBy(step => step.Report.Election).ToArray();
-        Plan[] plans = [.. steps.Select(step => step.Plan).OfType<Plan>()];
-        ElectionStatus[] released = [.. plans.SelectMany(plan => plan.Released)];
+        BulkStep[] applicable = [.. selected.Select(election => StepOf(call, election)).OfType<BulkStep>()];
+        BulkStep[] steps = [.. applicable.DistinctBy(step => step.Expected.Election)];
+        ElectionStatus[] elections = [.. applicable.Select(step => step.Election)];
+        ElectionStatus[] released = ReleasesLeaders ? elections : [];
         if (!call.IsJson)
         {
             Preview(call, wording, elections, skipped: selected.Count - elections.Length, hasFailures: reports.Count > 0);
             ImpactReport.Predict(call.Printer, released, isDrain: false, HandOverCommandOf(call));
         }
 
-        var prompt = plans.Length == 0 ? "" : wording.Prompt(CountText.Of(plans.Length, wording.Noun));
-        await ConfirmAsync(call, prompt, isForSeveral: true, cancellationToken);
-        var sender = new BulkSender(call, KeyOf(call));
-        var results = await sender.SendAsync(plans, cancellationToken);
-        reports.AddRange(steps.Select(step => results.TryGetValue(step.Report.Election!, out var result)
-            ? step.Report with { Outcome = result.Outcome, Message = result.Message }
-            : step.Report));
+        var count = steps.Count(step => step.Objection is null);
+        await ConfirmAsync(call, count == 0 ? "" : wording.Prompt(CountText.Of(count, wording.Noun)), isForSeveral: true, cancellationToken);
+        var sender = new BulkSender(call, KeyOf(call), body => Complete(call, body));
+        reports.AddRange(await sender.SendAsync(steps, cancellationToken));
         BulkResultView.Print(
             call.Printer, reports, wording.Verb, wording.Noun, call.Get(DryRun), [.. sender.Outage?.Next ?? [], wording.NextStep]);
         if (!call.IsJson && !call.Get(DryRun))
@@ -95,29 +92,6 @@ internal abstract class SelectorCommand : ClusterCommand
         else if (elections.Length == 0 && !hasFailures)
         {
             call.Printer.Line(wording.Empty);
-        }
-    }
-
-    /// <summary>Returns the plan for one of several elections, or no plan and the reason in its report.</summary>
-    private (Plan? Plan, ElectionReport Report) Prepare(Call call, ElectionStatus election)
-    {
-        var report = ReportOf(election);
-        try
-        {
-            var plan = MakePlan(call, election);
-
-            // The election may have been selected for its leader, so the command must not apply to a successor.
-            var body = plan.Body switch
-            {
-                TargetBody target => target with { ExpectedTerm = election.Term },
-                ResignBody resign => resign with { ExpectedTerm = election.Term },
-                var other => other,
-            };
-            return (plan with { Body = Complete(call, body) }, report with { Election = plan.Subject });
-        }
-        catch (CliException error)
-        {
-            return (null, report with { Outcome = error.Outcome, Message = error.Message });
         }
     }
 }
