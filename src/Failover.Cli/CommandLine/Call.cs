@@ -107,4 +107,17 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
 
     public Task<ElectionStatus> GetElectionAsync(string election, CancellationToken cancellationToken) =>
         Client.GetAsync<ElectionStatus>($"elections/{Uri.EscapeDataString(election)}", cancellationToken);
+
+    /// <summary>Reads the election with exactly that name, or returns null if there is none.</summary>
+    public async Task<ElectionStatus?> FindElectionAsync(string election, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await GetElectionAsync(election, cancellationToken);
+        }
+        catch (CliException error) when (error.Outcome == OperatorOutcome.NotFound)
+        {
+            return null;
+        }
+    }
 }

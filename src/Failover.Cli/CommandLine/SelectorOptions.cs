@@ -37,6 +37,9 @@ internal sealed class SelectorOptions
         }
     }
 
+    /// <summary>Whether a command line without a selector means all elections, instead of the only one.</summary>
+    public bool IsAllByDefault { get; init; }
+
     /// <summary>Removes one of the options from a command in which its name has another meaning.</summary>
     public static void Omit(Command command, string name) => command.Options.Remove(command.Options.Single(option => option.Name == name));
 
@@ -49,17 +52,44 @@ internal sealed class SelectorOptions
     /// <summary>Whether the command line can select several elections, even if the argument is not a partition set or a group.</summary>
     public bool IsPattern(Call call) => !Narrowed(call).IsEmpty || ArgumentOf(call).AsSpan().ContainsAny("*?,");
 
-    /// <summary>Runs <c>one</c> if the command line names at most a single election, and <c>several</c> otherwise.</summary>
-    public async Task DispatchAsync(Call call, Func<Task> one, Func<Task> several)
+    /// <summary>Returns the name if the command line has only that, and otherwise null. It may be that of a set or a group.</summary>
+    public string? NameOf(Call call) => IsSet(call) && !IsPattern(call) ? ArgumentOf(call) : null;
+
+    /// <summary>Reads the selected elections, for a command that must not act on a stale selection.</summary>
+    /// <exception cref="CliException">A name matches no election, or no queried member is connected to the cluster.</exception>
+    public async Task<Selection> ReadAsync(Call call, CancellationToken cancellationToken)
     {
-        try
+        if (NameOf(call) is { } name && await call.FindElectionAsync(name, cancellationToken) is { } election)
         {
-            await (IsPattern(call) ? several() : one());
+            return new Selection.One(election);
         }
-        catch (ElectionSetException)
+
+        return await SelectAsync(call, await call.GetCurrentStatusAsync(cancellationToken), cancellationToken);
+    }
+
+    /// <summary>Reads the selected elections to display them: at a connected member if possible, otherwise after a warning.</summary>
+    /// <exception cref="CliException">A name matches no election.</exception>
+    public async Task<Selection> ReadAndWarnAsync(Call call, CancellationToken cancellationToken) =>
+        await SelectAsync(call, await call.GetStatusAndWarnAsync(cancellationToken), cancellationToken);
+
+    /// <summary>Decides whether the command line refers to one election or to several. An election's name takes precedence.</summary>
+    /// <exception cref="CliException">A name matches no election, or the name is omitted although it is required.</exception>
+    private async Task<Selection> SelectAsync(Call call, ClusterStatus status, CancellationToken cancellationToken)
+    {
+        var found = NameOf(call) is { } name ? KnownNames.FindElection(name, status.Elections) : null;
+        if (!IsSet(call) && !IsAllByDefault)
         {
-            await several();
+            found = KnownNames.FindOnly(status.Elections);
         }
+
+        if (found is null)
+        {
+            return new Selection.Several(status, Select(call, status));
+        }
+
+        // An earlier release does not mark an election with the outage.
+        var election = await call.GetElectionAsync(found.Name, cancellationToken);
+        return new Selection.One(election with { Outage = election.Outage ?? found.Outage });
     }
 
     /// <summary>Returns a test for an election, which does not require that any election matches.</summary>

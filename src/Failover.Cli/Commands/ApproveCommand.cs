@@ -20,7 +20,7 @@ internal sealed class ApproveCommand : DecisionCommand
                 "Promotes another candidate despite an objection."))
     {
         Options.Add(_candidate);
-        Options.Add(Force = ForceOption("Promote the candidate despite objections that can be overridden."));
+        Change.AddForce("Promote the candidate despite objections that can be overridden.");
     }
 
     protected override BulkWording WordingOf(Call call) => BulkWording.ForRequests(
@@ -57,10 +57,11 @@ internal sealed class ApproveCommand : DecisionCommand
     protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed)
     {
         var whom = (candidate ?? proposed) is { } name ? $"promote {name} in {election}" : $"decide on {election}";
+        var isForced = Change.IsForced(call);
         return Plan.ForElection(
             election,
             "approve",
-            new ApproveBody { Request = request, Revision = revision, Candidate = candidate, Force = IsForced(call) },
-            $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {whom}{(IsForced(call) ? ", with force" : "")}?");
+            new ApproveBody { Request = request, Revision = revision, Candidate = candidate, Force = isForced },
+            $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {whom}{(isForced ? ", with force" : "")}?");
     }
 }

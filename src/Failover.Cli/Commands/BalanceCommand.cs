@@ -32,7 +32,10 @@ internal sealed class BalanceCommand : ClusterCommand
     // Each response waits for several handovers, and each handover waits for the application to release.
     public override TimeSpan DefaultTimeout(ParseResult parse) => _approve.TimeoutOf(parse) ?? TimeSpan.FromMinutes(2);
 
-    protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
+    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken) =>
+        await ExecuteAsync(call, await PlanAsync(call, cancellationToken), cancellationToken);
+
+    private async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var body = new BalanceBody
         {
@@ -40,7 +43,7 @@ internal sealed class BalanceCommand : ClusterCommand
             Approve = _approve.IsSet(call),
         };
         var prompt = "";
-        if (NeedsConfirmation(call))
+        if (Change.NeedsConfirmation(call))
         {
             var report = await ApproveOption.SendAsync<BalanceReport>(
                 call, Route, body with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);

@@ -4,7 +4,7 @@ namespace Failover.Cli.Commands;
 /// A command that the cluster executes. It validates locally, confirms irreversible changes, and sends one request with one idempotency
 /// key.
 /// </summary>
-internal abstract class ClusterCommand : MutatingCommand
+internal abstract class ClusterCommand : CliCommand
 {
     private readonly Option<string?> _key = Parsers.Text(
         "--idempotency-key",
@@ -13,8 +13,9 @@ internal abstract class ClusterCommand : MutatingCommand
         "key");
 
     protected ClusterCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
-        : base(name, description, reasonRule, confirms, examples)
+        : base(name, description, examples)
     {
+        Change = new ChangeOptions(this, reasonRule, confirms);
         _key.Validators.Add(result =>
         {
             if (result.Tokens is [var token] && !PlainText.IsVisibleAscii(token.Value))
@@ -25,11 +26,22 @@ internal abstract class ClusterCommand : MutatingCommand
         Options.Add(_key);
     }
 
-    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    protected ChangeOptions Change { get; }
+
+    public sealed override Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var plan = await PlanAsync(call, cancellationToken);
+        Change.Check(call);
+        return ChangeAsync(call, cancellationToken);
+    }
+
+    /// <summary>Determines the change, and applies it after confirmation.</summary>
+    protected abstract Task ChangeAsync(Call call, CancellationToken cancellationToken);
+
+    /// <summary>Shows the effect of a plan, asks for confirmation, and sends it. A failure gets its next steps here.</summary>
+    protected async Task ExecuteAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
         ImpactReport.Predict(call.Printer, plan.Released, isDrain: this is DrainCommand, HandOverCommandOf(call));
-        await ConfirmAsync(call, plan.Prompt, cancellationToken);
+        await Change.ConfirmAsync(call, plan.Prompt, isForSeveral: false, cancellationToken);
         var key = KeyOf(call);
         try
         {
@@ -47,7 +59,7 @@ internal abstract class ClusterCommand : MutatingCommand
                         or OperatorOutcome.NotEligible
                         or OperatorOutcome.NotFound)
         {
-            throw error.WithNext([.. error.Next, .. await AdviseAsync(call, error, cancellationToken)]);
+            throw error.WithNext([.. error.Next, .. await AdviseAsync(call, plan, error, cancellationToken)]);
         }
     }
 
@@ -62,8 +74,7 @@ internal abstract class ClusterCommand : MutatingCommand
         }
     }
 
-    /// <summary>Determines the request to send.</summary>
-    protected abstract Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken);
+    protected virtual void Print(Call call, OperatorResult result) => ResultView.Print(call.Printer, result);
 
     /// <summary>Returns a command line that hands over the released elections instead of leaving them vacant, or null.</summary>
     protected virtual string? HandOverCommandOf(Call call) => null;
@@ -73,17 +84,17 @@ internal abstract class ClusterCommand : MutatingCommand
         ImpactReport.ReportAsync(call, plan.Released, cancellationToken);
 
     /// <summary>Returns the next steps to suggest after a rejection.</summary>
-    protected virtual Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<string>>([]);
+    protected virtual Task<IReadOnlyList<string>> AdviseAsync(
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<string>>([]);
 
     /// <summary>Before a prompt, shows the result of a dry run, which also rejects an invalid command.</summary>
     protected async Task ShowDryRunAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
-        if (NeedsConfirmation(call))
+        if (Change.NeedsConfirmation(call))
         {
             var preview = await call.Client.ExecuteAsync(
                 plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
-            call.Printer.Note(Piece.Warning("Would be done: "), $"{Reword(preview.Message)}.");
+            call.Printer.Note(ResultView.Verdict(isDryRun: true), ResultView.Sentence(preview.Message));
         }
     }
 
@@ -91,5 +102,6 @@ internal abstract class ClusterCommand : MutatingCommand
     protected string KeyOf(Call call) => call.Get(_key) ?? Guid.NewGuid().ToString("N");
 
     /// <summary>Adds the fields that all commands share to the body.</summary>
-    protected CommandBody Complete(Call call, CommandBody body) => body with { Reason = call.Get(Reason), DryRun = call.Get(DryRun) };
+    protected CommandBody Complete(Call call, CommandBody body) =>
+        body with { Reason = call.Get(Change.Reason), DryRun = call.Get(Change.DryRun) };
 }

@@ -28,23 +28,30 @@ internal abstract class DecisionCommand : ElectionCommand
         });
     }
 
-    protected sealed override IEnumerable<Option> SingleOptions => Force is null ? [_request] : [_request, Force];
+    protected sealed override IEnumerable<Option> SingleOptions => Change.Force is { } force ? [_request, force] : [_request];
 
-    protected sealed override Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    protected sealed override async Task<Selection> SelectAsync(Call call, CancellationToken cancellationToken)
     {
-        var (isAll, isPinned) = (call.Get(_all), _pinned.IsSet(call));
-        if (isPinned ? isAll || Selector.IsSet(call) : isAll && call.Get(Election).Length > 0)
+        if (_pinned.IsSet(call))
         {
-            throw CliException.Usage(isPinned
-                ? "--requests cannot be combined with an election, --all, --name, --member or --state."
-                : "--all cannot be combined with an election.");
+            return call.Get(_all) || Selector.IsSet(call)
+                ? throw CliException.Usage("--requests cannot be combined with an election, --all, --name, --member or --state.")
+                : _pinned.Select(call, await call.GetCurrentStatusAsync(cancellationToken));
         }
 
-        return isAll || isPinned ? ChangeSeveralAsync(call, cancellationToken) : base.ChangeAsync(call, cancellationToken);
-    }
+        if (!call.Get(_all))
+        {
+            return await Selector.ReadAsync(call, cancellationToken);
+        }
 
-    protected sealed override IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status, List<ElectionReport> reports) =>
-        _pinned.IsSet(call) ? _pinned.Select(call, status, reports) : base.Select(call, status, reports);
+        if (call.Get(Election).Length > 0)
+        {
+            throw CliException.Usage("--all cannot be combined with an election.");
+        }
+
+        var status = await call.GetCurrentStatusAsync(cancellationToken);
+        return new Selection.Several(status, Selector.Select(call, status));
+    }
 
     protected sealed override void Summarize(Call call, IReadOnlyList<ElectionStatus> elections)
     {

@@ -1,42 +1,92 @@
 namespace Failover.Cli.Commands;
 
-/// <summary>A command on an election. It reads the election first, and again after a rejection to report the current state.</summary>
-internal abstract class ElectionCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
-    : SelectorCommand(name, description, reasonRule, confirms, examples)
+/// <summary>
+/// A command on one election or on several. For several, it shows one summary and prompts once. Each election still gets its own command,
+/// bound to the state that was shown, so one that has changed does not affect the others.
+/// </summary>
+internal abstract class ElectionCommand : ClusterCommand
 {
-    /// <summary>Returns the candidate as specified on the command line, or null.</summary>
-    protected virtual string? CandidateOf(Call call) => null;
-
-    protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
+    protected ElectionCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
+        : base(name, description, reasonRule, confirms, examples)
     {
-        try
+        Selector = new SelectorOptions(this, Election);
+        if (!confirms)
         {
-            var election = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
-            await PreviewAsync(call, election, cancellationToken);
-            return MakePlan(call, election);
-        }
-        catch (CliException error) when (error.Outcome == OperatorOutcome.Conflict)
-        {
-            throw await FindOutageAsync(call, cancellationToken) is { } outage ? error.WithNext([outage]) : error;
-        }
-        catch (CliException error)
-            when (error.ExitCode == ExitCode.Failed && call.Get(Election).Length > 0 && MakePlan(call, call.Get(Election)) is { } plan)
-        {
-            // The user may have permission to operate but not to view, or the election may be known only to the coordinator so far.
-            return plan;
+            Change.Yes.Description = "Skip the confirmation prompt for several elections.";
+            Options.Add(Change.Yes);
         }
     }
+
+    protected Argument<string> Election { get; } = Parsers.Election();
+
+    protected SelectorOptions Selector { get; }
+
+    /// <summary>The options that are meaningful for one election only.</summary>
+    protected virtual IEnumerable<Option> SingleOptions => [];
+
+    /// <summary>Whether the command removes the leaders without choosing their successors.</summary>
+    protected virtual bool ReleasesLeaders => false;
+
+    protected sealed override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    {
+        Selection selection;
+        try
+        {
+            selection = await SelectAsync(call, cancellationToken);
+        }
+        catch (CliException error)
+            when (error.ExitCode == ExitCode.Failed && Selector.NameOf(call) is { } name && MakePlan(call, name) is { } plan)
+        {
+            // The user may have permission to operate but not to view, or the election may be known only to the coordinator so far.
+            string[] hints = error.Outcome == OperatorOutcome.NotFound ? [.. error.Next.Take(1)] : [];
+            await ChangeOneAsync(call, plan with { HintsIfUnknown = hints }, cancellationToken);
+            return;
+        }
+
+        switch (selection)
+        {
+            case Selection.One one:
+                await ChangeOneAsync(call, await PlanAsync(call, one.Election, cancellationToken), cancellationToken);
+                break;
+            case Selection.Several several:
+                await ChangeSeveralAsync(call, several, cancellationToken);
+                break;
+        }
+    }
+
+    protected virtual Task<Selection> SelectAsync(Call call, CancellationToken cancellationToken) =>
+        Selector.ReadAsync(call, cancellationToken);
 
     /// <summary>Prints what the user must review before the command applies to one election.</summary>
     protected virtual Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken) => Task.CompletedTask;
 
+    /// <summary>Creates the plan for one election from its state.</summary>
+    /// <exception cref="CliException">The command cannot succeed in that state.</exception>
+    protected abstract Plan MakePlan(Call call, ElectionStatus election);
+
     /// <summary>Creates the plan from the command line alone, or returns null if that is not enough.</summary>
     protected abstract Plan? MakePlan(Call call, string election);
 
+    protected virtual Task ChangeOneAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        ExecuteAsync(call, plan, cancellationToken);
+
+    protected abstract BulkWording WordingOf(Call call);
+
+    /// <summary>Returns the step for one of several elections, or null if the command does not apply to it, which is no failure.</summary>
+    protected abstract BulkStep? StepOf(Call call, ElectionStatus election);
+
+    /// <summary>Prints what the user must review before the command applies to several elections.</summary>
+    protected virtual void Summarize(Call call, IReadOnlyList<ElectionStatus> elections) => ElectionGrid.Summarize(call.Printer, elections);
+
+    /// <summary>Returns the candidate as specified on the command line, or null.</summary>
+    protected virtual string? CandidateOf(Call call) => null;
+
+    /// <summary>Returns the specified candidate in the cluster's spelling, or null.</summary>
+    protected string? CandidateOf(Call call, ElectionStatus election) =>
+        CandidateOf(call) is { } typed ? KnownNames.FindMember(typed, election.Candidates.Select(candidate => candidate.Member)) : null;
+
     protected sealed override async Task<IReadOnlyList<string>> AdviseAsync(
-        Call call,
-        CliException error,
-        CancellationToken cancellationToken)
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken)
     {
         if (await FindOutageAsync(call, cancellationToken) is { } outage)
         {
@@ -45,24 +95,21 @@ internal abstract class ElectionCommand(string name, string description, ReasonR
 
         try
         {
-            var election = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
+            var election = await call.GetElectionAsync(plan.Subject, cancellationToken);
             string[] candidates = [.. election.Candidates.Select(candidate => candidate.Member)];
-            return CandidateOf(call) is { } typed && KnownNames.FindMember(typed, candidates) is var named && !candidates.Contains(named)
-                ? [Spelling.Suggest(typed, candidates, "candidate")]
+            return CandidateOf(call, election) is { } named && !candidates.Contains(named)
+                ? [Spelling.Suggest(named, candidates, "candidate")]
                 : [$"Now: {ElectionView.Headline(election).Text}.", .. Advise(call, error, election)];
         }
-        catch (CliException missing)
+        catch (CliException)
         {
             // Report the original rejection, not the failed lookup.
-            return error.Outcome == OperatorOutcome.NotFound
-                ? [.. missing.Next.Take(1), "To list the elections: failover elections"]
-                : [];
+            return error.Outcome == OperatorOutcome.NotFound ? [.. plan.HintsIfUnknown, "To list the elections: failover elections"] : [];
         }
     }
 
     /// <summary>Returns the next steps for the election's current state.</summary>
-    protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
-        [VacancyView.NextStep(election) ?? $"See why: failover explain {ShellWords.Quote(election.Name)}"];
+    protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) => [NextStepOf(election)];
 
     /// <summary>Fails before the prompt if the command needs a leader and there is none.</summary>
     protected static void RequireLeader(ElectionStatus election, string what)
@@ -73,14 +120,78 @@ internal abstract class ElectionCommand(string name, string description, ReasonR
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
-                Next =
-                [
-                    $"Now: {ElectionView.Headline(election).Text}.",
-                    VacancyView.NextStep(election) ?? $"See why: failover explain {ShellWords.Quote(election.Name)}",
-                ],
+                Next = [$"Now: {ElectionView.Headline(election).Text}.", NextStepOf(election)],
             };
         }
     }
+
+    private async Task<Plan> PlanAsync(Call call, ElectionStatus election, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await PreviewAsync(call, election, cancellationToken);
+            return MakePlan(call, election) with { Released = ReleasesLeaders && election.Leader is not null ? [election] : [] };
+        }
+        catch (CliException error) when (error.Outcome == OperatorOutcome.Conflict)
+        {
+            throw await FindOutageAsync(call, cancellationToken) is { } outage ? error.WithNext([outage]) : error;
+        }
+    }
+
+    private async Task ChangeSeveralAsync(Call call, Selection.Several selection, CancellationToken cancellationToken)
+    {
+        if (SingleOptions.FirstOrDefault(option => call.Parse.GetResult(option) is { Implicit: false }) is { } single)
+        {
+            throw CliException.Usage($"{single.Name} applies to one election, and cannot be combined with a selection of several.");
+        }
+
+        var wording = WordingOf(call);
+        BulkStep[] applicable = [.. selection.Elections.Select(election => StepOf(call, election)).OfType<BulkStep>()];
+        ElectionStatus[] elections = [.. applicable.Select(step => step.Election)];
+        ElectionStatus[] released = ReleasesLeaders ? elections : [];
+        if (!call.IsJson)
+        {
+            Preview(call, wording, selection, elections);
+            ImpactReport.Predict(call.Printer, released, isDrain: false, HandOverCommandOf(call));
+        }
+
+        // The partitions of a set share one step if the command applies to the set as a whole.
+        BulkStep[] steps = [.. applicable.DistinctBy(step => step.Expected.Election)];
+        var count = steps.Count(step => step.Objection is null);
+        var prompt = count == 0 ? "" : wording.Prompt(CountText.Of(count, wording.Noun));
+        await Change.ConfirmAsync(call, prompt, isForSeveral: true, cancellationToken);
+
+        var sender = new BulkSender(call, KeyOf(call), body => Complete(call, body));
+        ElectionReport[] reports = [.. selection.Failures, .. await sender.SendAsync(steps, cancellationToken)];
+        var isDryRun = call.Get(Change.DryRun);
+        BulkResultView.Print(call.Printer, reports, wording.Verb, wording.Noun, isDryRun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
+        if (!call.IsJson && !isDryRun)
+        {
+            await ImpactReport.ReportAsync(call, released, cancellationToken);
+        }
+    }
+
+    private void Preview(Call call, BulkWording wording, Selection.Several selection, ElectionStatus[] elections)
+    {
+        if (elections.Length > 0)
+        {
+            Summarize(call, elections);
+            call.Printer.Line();
+        }
+
+        var skipped = selection.Elections.Count - elections.Length;
+        if (skipped > 0 && wording.Skipped.Length > 0)
+        {
+            call.Printer.Line($"Skipped {CountText.Of(skipped, "election")}: {wording.Skipped}.");
+        }
+        else if (elections.Length == 0 && selection.Failures.Count == 0)
+        {
+            call.Printer.Line(wording.Empty);
+        }
+    }
+
+    private static string NextStepOf(ElectionStatus election) =>
+        VacancyView.NextStep(election) ?? $"See why: failover explain {ShellWords.Quote(election.Name)}";
 
     /// <summary>Returns the outage, if any. It replaces other advice, because a member without a majority has stale state.</summary>
     private static async Task<string?> FindOutageAsync(Call call, CancellationToken cancellationToken)
@@ -94,8 +205,4 @@ internal abstract class ElectionCommand(string name, string description, ReasonR
             return null;
         }
     }
-
-    /// <summary>Returns the specified candidate in the cluster's spelling, or null.</summary>
-    protected string? CandidateOf(Call call, ElectionStatus election) =>
-        CandidateOf(call) is { } typed ? KnownNames.FindMember(typed, election.Candidates.Select(candidate => candidate.Member)) : null;
 }

@@ -12,18 +12,24 @@ internal sealed class ElectionsCommand : CliCommand
             new Example("elections dispatcher", "Shows one election."),
             new Example("elections orders --state vacant", "Lists the partitions of orders that have no leader."))
     {
-        _selector = new SelectorOptions(this, Parsers.Election("Default: all elections.", name: "name"));
+        _selector = new SelectorOptions(this, Parsers.Election("Default: all elections.", name: "name")) { IsAllByDefault = true };
     }
 
-    public override Task RunAsync(Call call, CancellationToken cancellationToken) => _selector.IsSet(call)
-        ? _selector.DispatchAsync(
-            call, () => ShowAsync(call, _selector.ArgumentOf(call), cancellationToken), () => ListAsync(call, cancellationToken))
-        : ListAsync(call, cancellationToken);
-
-    private async Task ListAsync(Call call, CancellationToken cancellationToken)
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAndWarnAsync(cancellationToken);
-        var elections = _selector.Select(call, status);
+        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        {
+            case Selection.One one:
+                Show(call, one.Election);
+                break;
+            case Selection.Several several:
+                List(call, several.Status, several.Elections);
+                break;
+        }
+    }
+
+    private void List(Call call, ClusterStatus status, IReadOnlyList<ElectionStatus> elections)
+    {
         if (call.IsJson)
         {
             call.Printer.Json(elections, FailoverJson.Default.IReadOnlyListElectionStatus);
@@ -38,9 +44,8 @@ internal sealed class ElectionsCommand : CliCommand
         }
     }
 
-    private static async Task ShowAsync(Call call, string name, CancellationToken cancellationToken)
+    private static void Show(Call call, ElectionStatus election)
     {
-        var election = await KnownNames.FindElectionAndWarnAsync(call, name, cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(election, FailoverJson.Default.ElectionStatus);

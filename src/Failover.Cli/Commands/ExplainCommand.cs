@@ -16,8 +16,18 @@ internal sealed class ExplainCommand : CliCommand
         _selector = new SelectorOptions(this, Parsers.Election());
     }
 
-    public override Task RunAsync(Call call, CancellationToken cancellationToken) =>
-        _selector.DispatchAsync(call, () => ShowAsync(call, cancellationToken), () => ListAsync(call, cancellationToken));
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        switch (await _selector.ReadAsync(call, cancellationToken))
+        {
+            case Selection.One one:
+                Show(call, await ReadAsync(call, one.Election.Name, cancellationToken));
+                break;
+            case Selection.Several several:
+                await ListAsync(call, several.Elections, cancellationToken);
+                break;
+        }
+    }
 
     private static Task<Explanation> ReadAsync(Call call, string election, CancellationToken cancellationToken) =>
         call.Client.GetAsync<Explanation>($"elections/{Uri.EscapeDataString(election)}/explain", cancellationToken);
@@ -42,9 +52,8 @@ internal sealed class ExplainCommand : CliCommand
         }
     }
 
-    private async Task ListAsync(Call call, CancellationToken cancellationToken)
+    private static async Task ListAsync(Call call, IReadOnlyList<ElectionStatus> selected, CancellationToken cancellationToken)
     {
-        var selected = _selector.Select(call, await call.GetCurrentStatusAsync(cancellationToken));
         var shown = call.IsJson ? selected : selected.OrderBy(ElectionGrid.Rank).Take(GroupedGrid.MaxRows);
         List<Explanation> explanations = [];
         foreach (var names in shown.Select(election => election.Name).Chunk(MaxNamesInUrl))
@@ -67,13 +76,8 @@ internal sealed class ExplainCommand : CliCommand
         }
     }
 
-    private async Task ShowAsync(Call call, CancellationToken cancellationToken)
+    private static void Show(Call call, Explanation explanation)
     {
-        var explanation = await KnownNames.ReadAsync(
-            call,
-            _selector.ArgumentOf(call),
-            name => ReadAsync(call, name, cancellationToken),
-            cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(explanation, FailoverJson.Default.Explanation);

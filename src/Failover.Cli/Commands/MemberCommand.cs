@@ -11,7 +11,10 @@ internal abstract class MemberCommand : ClusterCommand
 
     protected Argument<string> Member { get; } = Parsers.Name("member", "The member.");
 
-    protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
+    protected sealed override async Task ChangeAsync(Call call, CancellationToken cancellationToken) =>
+        await ExecuteAsync(call, await PlanAsync(call, cancellationToken), cancellationToken);
+
+    protected virtual async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var status = await call.FindStatusAsync(cancellationToken);
         var member = KnownNames.FindMember(call.Get(Member), status?.Members.Select(known => known.Name) ?? []);
@@ -21,7 +24,8 @@ internal abstract class MemberCommand : ClusterCommand
     /// <summary>Creates the plan. The status is null if the user may not view it.</summary>
     protected abstract Plan MakePlan(Call call, string member, ClusterStatus? status);
 
-    protected override async Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken)
+    protected override async Task<IReadOnlyList<string>> AdviseAsync(
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken)
     {
         const string List = "To list the members: failover members";
         try

@@ -16,7 +16,7 @@ internal abstract class MembershipCommand(string name, string description, param
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
     protected async Task ShowAddressAsync(Call call, string member, CancellationToken cancellationToken)
     {
-        if (NeedsConfirmation(call))
+        if (Change.NeedsConfirmation(call))
         {
             return;
         }

@@ -26,22 +26,23 @@ internal sealed class PinnedRequests
 
     public bool IsSet(Call call) => call.Get(_pinned) is [_, ..];
 
-    /// <summary>Returns the elections of the requests that are unchanged, and adds a report for each that is closed or revised.</summary>
-    public IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status, List<ElectionReport> reports)
+    /// <summary>Returns the elections of the requests that are unchanged, and a failure for each that is closed or revised.</summary>
+    public Selection Select(Call call, ClusterStatus status)
     {
         var byNumber = status.Elections.Where(election => election.Request is not null).ToDictionary(election => election.Request!.Number);
         List<ElectionStatus> open = [];
+        List<ElectionReport> failures = [];
         var pairs = call.Get(_pinned)!.SelectMany(list => list.Split(',')).Select(pair => Parse(pair)!.Value);
         foreach (var (number, revision) in pairs.Distinct())
         {
             if (!byNumber.TryGetValue(number, out var election))
             {
-                reports.Add(new ElectionReport(null, number, revision, OperatorOutcome.Conflict, $"request {number} is not open"));
+                failures.Add(new ElectionReport(null, number, revision, OperatorOutcome.Conflict, $"request {number} is not open"));
             }
-            else if (election.Request!.Revision is var current && current != revision)
+            else if (election.Request!.Revision != revision)
             {
-                var message = $"request {number} is now at revision {current}, not {revision}; review its evidence again";
-                reports.Add(new ElectionReport(election.Name, number, revision, OperatorOutcome.Stale, message));
+                var message = $"request {number} is now at revision {election.Request.Revision}, not {revision}; review its evidence again";
+                failures.Add(new ElectionReport(election.Name, number, revision, OperatorOutcome.Stale, message));
             }
             else
             {
@@ -49,7 +50,7 @@ internal sealed class PinnedRequests
             }
         }
 
-        return open;
+        return new Selection.Several(status, open) { Failures = failures };
     }
 
     private static (long Number, int Revision)? Parse(string pair) =>

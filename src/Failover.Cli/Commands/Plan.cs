@@ -12,6 +12,9 @@ internal sealed record Plan(string Route, CommandBody Body, string Prompt)
     /// <summary>The elections that lose their leader, as they were before the command.</summary>
     public IReadOnlyList<ElectionStatus> Released { get; init; } = [];
 
+    /// <summary>The names to suggest if the cluster does not know the subject either.</summary>
+    public IReadOnlyList<string> HintsIfUnknown { get; init; } = [];
+
     public static Plan ForElection(string election, string action, CommandBody body, string prompt) =>
         new($"elections/{Uri.EscapeDataString(election)}/{action}", body, prompt) { Subject = election };
 

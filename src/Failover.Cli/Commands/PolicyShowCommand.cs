@@ -10,12 +10,21 @@ internal sealed class PolicyShowCommand : CliCommand
         _selector = new SelectorOptions(this, Parsers.Election());
     }
 
-    public override Task RunAsync(Call call, CancellationToken cancellationToken) =>
-        _selector.DispatchAsync(call, () => ShowAsync(call, cancellationToken), () => ListAsync(call, cancellationToken));
-
-    private async Task ListAsync(Call call, CancellationToken cancellationToken)
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var elections = _selector.Select(call, await call.GetStatusAndWarnAsync(cancellationToken));
+        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        {
+            case Selection.One one:
+                Show(call, one.Election);
+                break;
+            case Selection.Several several:
+                List(call, several.Elections);
+                break;
+        }
+    }
+
+    private static void List(Call call, IReadOnlyList<ElectionStatus> elections)
+    {
         if (call.IsJson)
         {
             call.Printer.Json(
@@ -31,9 +40,8 @@ internal sealed class PolicyShowCommand : CliCommand
         })));
     }
 
-    private async Task ShowAsync(Call call, CancellationToken cancellationToken)
+    private static void Show(Call call, ElectionStatus election)
     {
-        var election = await KnownNames.FindElectionAndWarnAsync(call, _selector.ArgumentOf(call), cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(election.Policy, FailoverJson.Default.PromotionPolicy);

@@ -24,12 +24,12 @@ internal sealed class PromoteCommand : ElectionCommand
     {
         Arguments.Add(_candidate);
         Options.Add(_term);
-        Options.Add(Force = ForceOption("Depose the current leader, and ignore objections that can be overridden."));
+        Change.AddForce("Depose the current leader, and ignore objections that can be overridden.");
     }
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
 
-    protected override IEnumerable<Option> SingleOptions => [_term, Force!];
+    protected override IEnumerable<Option> SingleOptions => [_term, Change.Force!];
 
     protected override BulkWording WordingOf(Call call) =>
         new(count => $"Promote {CandidateOf(call)} in {count}?", "promoted", "not vacant");
@@ -58,7 +58,7 @@ internal sealed class PromoteCommand : ElectionCommand
         }
 
         var deposes =
-            IsForced(call) && election.Leader is { } leader
+            Change.IsForced(call) && election.Leader is { } leader
                 ? $"depose {leader.Member}, which leads in term {Words.Number(election.Term)}, and "
                 : "";
         return MakePlan(call, election.Name, candidate, election.Term, deposes);
@@ -77,7 +77,7 @@ internal sealed class PromoteCommand : ElectionCommand
         }
 
         // A dry run gets the same information from the coordinator.
-        if (!IsForced(call) || call.Get(DryRun) || election.Leader?.Member is not { } leader)
+        if (!Change.IsForced(call) || call.Get(Change.DryRun) || election.Leader?.Member is not { } leader)
         {
             return;
         }
@@ -99,17 +99,17 @@ internal sealed class PromoteCommand : ElectionCommand
         (error.Outcome, election.Leader) switch
         {
             (OperatorOutcome.Stale, _) => ["To retry in the current term:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
-            (OperatorOutcome.Conflict, not null) when !IsForced(call) =>
+            (OperatorOutcome.Conflict, not null) when !Change.IsForced(call) =>
             [
                 "To replace a responsive leader, use a handover:",
-            $"failover hand-over {ShellWords.Quote(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
-            "To depose a hung leader, add --force.",
-        ],
+                $"failover hand-over {ShellWords.Quote(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
+                "To depose a hung leader, add --force.",
+            ],
             _ => base.Advise(call, error, election),
         };
 
     private Plan MakePlan(Call call, string election, string candidate, long term) =>
-        MakePlan(call, election, candidate, term, IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
+        MakePlan(call, election, candidate, term, Change.IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
 
     private Plan MakePlan(Call call, string election, string candidate, long term, string deposes)
     {
@@ -117,7 +117,7 @@ internal sealed class PromoteCommand : ElectionCommand
         return Plan.ForElection(
             election,
             "promote",
-            new PromoteBody { Candidate = candidate, ExpectedTerm = term, Force = IsForced(call) },
+            new PromoteBody { Candidate = candidate, ExpectedTerm = term, Force = Change.IsForced(call) },
             char.ToUpperInvariant(prompt[0]) + prompt[1..]) with
         {
             Pins = [("--expected-term", Words.Number(term))],

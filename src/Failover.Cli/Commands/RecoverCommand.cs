@@ -4,34 +4,35 @@ using Failover.Storage;
 
 namespace Failover.Cli.Commands;
 
-internal sealed class RecoverCommand : MutatingCommand
+internal sealed class RecoverCommand : CliCommand
 {
     private readonly Argument<string> _directory =
         new("directory") { Description = "The data directory of the surviving voter, on this machine." };
     private readonly Option<long?> _minimumTerm = Parsers.Number(
         "--minimum-term", "Continue from at least this term. Default: the Unix time in microseconds, or more.", min: 1);
+    private readonly ChangeOptions _change;
 
     public RecoverCommand()
         : base(
             "recover",
             "Recovers from permanent quorum loss. It makes a stopped member the only voter at its next start.",
-            ReasonRule.Required,
-            confirms: true,
             new Example(
                 "recover /var/lib/shop --reason 'both other sites burnt down'", "Shows what would be lost, and asks for confirmation."),
             new Example("recover /var/lib/shop --reason test --dry-run", "Only shows what would be lost."))
     {
-        Force = ForceOption("Recover even if the address of another voter accepts connections. Recorded in the audit trail.");
+        _change = new ChangeOptions(this, ReasonRule.Required, confirms: true);
         Arguments.Add(_directory);
         Options.Add(_minimumTerm);
-        Options.Add(Force);
+        _change.AddForce("Recover even if the address of another voter accepts connections. Recorded in the audit trail.");
     }
 
     public override bool IsClient => false;
 
-    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var request = new RecoveryRequest(call.Get(Reason)!) { MinimumTerm = call.Get(_minimumTerm) ?? 0, IsForced = IsForced(call) };
+        _change.Check(call);
+        var (reason, isDryRun) = (call.Get(_change.Reason)!, call.Get(_change.DryRun));
+        var request = new RecoveryRequest(reason) { MinimumTerm = call.Get(_minimumTerm) ?? 0, IsForced = _change.IsForced(call) };
         if (request.MinimumTerm > TermFloor.Max)
         {
             throw CliException.Usage($"--minimum-term: {request.MinimumTerm} is too high; the maximum is {TermFloor.Max}.");
@@ -56,9 +57,9 @@ internal sealed class RecoverCommand : MutatingCommand
         var condition =
             others.Length == 0 ? "" : $", {(request.IsForced ? "even if" : "unless")} the address of {others} accepts connections";
         var message = $"{found.Member} becomes the only voter at its next start{condition}";
-        if (!call.Get(DryRun))
+        if (!isDryRun)
         {
-            await ConfirmAsync(call, $"Make {found.Member} the only voter?", cancellationToken);
+            await _change.ConfirmAsync(call, $"Make {found.Member} the only voter?", isForSeveral: false, cancellationToken);
             if (RecoveryOrder.Write(found, request) is { } changed)
             {
                 throw new CliException(ExitCode.Conflict, $"Nothing was done: {changed}.")
@@ -69,8 +70,8 @@ internal sealed class RecoverCommand : MutatingCommand
             }
         }
 
-        Print(call, new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = call.Get(DryRun) });
-        if (!call.Get(DryRun))
+        ResultView.Print(call.Printer, new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = isDryRun });
+        if (!isDryRun)
         {
             call.Printer.Note($"Start it now. To cancel instead, delete the file {Path.Combine(found.Directory, "recover")}");
         }

@@ -41,13 +41,13 @@ internal sealed class RejectCommand() : DecisionCommand(
     protected override async Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
         var started = call.Clock.GetTimestamp();
-        var now = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
+        var now = await call.GetElectionAsync(plan.Subject, cancellationToken);
         while (now.Leader is null
             && (now.Request is null || now.Request.Number == ((RejectBody)plan.Body).Request)
             && call.Clock.GetElapsedTime(started) < NextRequestTimeout)
         {
             await Task.Delay(PollInterval, call.Clock, cancellationToken);
-            now = await KnownNames.FindElectionAsync(call, now.Name, cancellationToken);
+            now = await call.GetElectionAsync(plan.Subject, cancellationToken);
         }
 
         if (now.Leader is null)

@@ -12,18 +12,25 @@ internal sealed class RequestsCommand : CliCommand
             new Example("requests", "Lists the pending requests."),
             new Example("requests dispatcher", "Shows the evidence without deciding."))
     {
-        _selector = new SelectorOptions(this, Parsers.Election("Default: all elections."));
+        _selector = new SelectorOptions(this, Parsers.Election("Default: all elections.")) { IsAllByDefault = true };
         Options.Add(_all);
     }
 
-    public override Task RunAsync(Call call, CancellationToken cancellationToken) => _selector.IsSet(call)
-        ? _selector.DispatchAsync(call, () => ShowAsync(call, cancellationToken), () => ListAsync(call, cancellationToken))
-        : ListAsync(call, cancellationToken);
-
-    private async Task ListAsync(Call call, CancellationToken cancellationToken)
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAndWarnAsync(cancellationToken);
-        var elections = _selector.Select(call, status);
+        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        {
+            case Selection.One one:
+                Show(call, one.Election);
+                break;
+            case Selection.Several several:
+                List(call, several.Status, several.Elections);
+                break;
+        }
+    }
+
+    private void List(Call call, ClusterStatus status, IReadOnlyList<ElectionStatus> elections)
+    {
         IReadOnlyList<PromotionRequest> requests = [.. elections.Select(election => election.Request).OfType<PromotionRequest>()];
         if (call.IsJson)
         {
@@ -57,9 +64,8 @@ internal sealed class RequestsCommand : CliCommand
         }
     }
 
-    private async Task ShowAsync(Call call, CancellationToken cancellationToken)
+    private static void Show(Call call, ElectionStatus election)
     {
-        var election = await KnownNames.FindElectionAndWarnAsync(call, _selector.ArgumentOf(call), cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(election.Request is { } open ? [open] : [], FailoverJson.Default.IReadOnlyListPromotionRequest);

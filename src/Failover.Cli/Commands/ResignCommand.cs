@@ -27,10 +27,7 @@ internal sealed class ResignCommand : ElectionCommand
 
     protected override string HandOverCommandOf(Call call) => $"failover hand-over {Selector.WordsOf(call)}";
 
-    protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name) with
-    {
-        Released = election.Leader is null ? [] : [election],
-    };
+    protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
         Plan.ForElection(election, "resign", new ResignBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");

@@ -42,41 +42,32 @@ internal sealed class WaitCommand : CliCommand
 
     public override TimeSpan DefaultTimeout(ParseResult parse) => TimeSpan.FromMinutes(2);
 
-    public override Task RunAsync(Call call, CancellationToken cancellationToken)
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var started = call.Clock.GetTimestamp();
-        HashSet<string>? names = null;
-        return _selector.DispatchAsync(call, WaitForOneAsync, WaitForSeveralAsync);
-
-        async Task WaitForOneAsync() => Print(call, (await WaitAsync(call, started, ReadOneAsync, cancellationToken))[0]);
-
-        async Task WaitForSeveralAsync() => Print(call, await WaitAsync(call, started, ReadSeveralAsync, cancellationToken));
-
-        async Task<IReadOnlyList<ElectionStatus>> ReadOneAsync() =>
-            [await KnownNames.FindElectionAsync(call, _selector.ArgumentOf(call), cancellationToken)];
-
-        // The selection is made once, because an election stops matching --state when it changes.
-        async Task<IReadOnlyList<ElectionStatus>> ReadSeveralAsync()
+        switch (await WaitAsync(call, cancellationToken))
         {
-            var status = await call.GetCurrentStatusAsync(cancellationToken);
-            names ??= status.Elections.Count > 0
-                ? [.. _selector.Select(call, status).Select(election => election.Name)]
-                : throw new CliException(ExitCode.Failed, "There are no elections yet.") { Outcome = OperatorOutcome.NotFound };
-            return [.. status.Elections.Where(election => names.Contains(election.Name))];
+            case Selection.One one:
+                Print(call, one.Election);
+                break;
+            case Selection.Several several:
+                Print(call, several.Elections);
+                break;
         }
     }
 
     /// <summary>Polls until all elections meet the condition, also while the cluster starts or they are not registered yet.</summary>
-    private async Task<IReadOnlyList<ElectionStatus>> WaitAsync(
-        Call call, long started, Func<Task<IReadOnlyList<ElectionStatus>>> read, CancellationToken cancellationToken)
+    private async Task<Selection> WaitAsync(Call call, CancellationToken cancellationToken)
     {
+        var started = call.Clock.GetTimestamp();
+        Selection? selection = null;
         for (var hasReportedMissing = false; ; await Task.Delay(PollInterval, call.Clock, cancellationToken))
         {
             var isLast = call.Clock.GetElapsedTime(started) >= call.Timeout;
-            IReadOnlyList<ElectionStatus> elections;
             try
             {
-                elections = await read();
+                selection = selection is Selection.Several earlier
+                    ? await ReadAgainAsync(call, earlier, cancellationToken)
+                    : await ReadAsync(call, cancellationToken);
             }
             catch (CliException error)
                 when (!isLast && (error.ExitCode == ExitCode.Unreachable || error.Outcome == OperatorOutcome.NotFound))
@@ -91,10 +82,11 @@ internal sealed class WaitCommand : CliCommand
                 continue;
             }
 
+            var elections = selection.Elections;
             ElectionStatus[] pending = [.. elections.Where(election => !IsMet(call, election))];
             if (pending.Length == 0 && (elections.Count != 1 || await IsConnectedAsync(call, cancellationToken)))
             {
-                return elections;
+                return selection;
             }
 
             if (isLast)
@@ -110,6 +102,22 @@ internal sealed class WaitCommand : CliCommand
                 };
             }
         }
+    }
+
+    private async Task<Selection> ReadAsync(Call call, CancellationToken cancellationToken)
+    {
+        var selection = await _selector.ReadAsync(call, cancellationToken);
+        return selection is Selection.Several { Status.Elections: [] }
+            ? throw new CliException(ExitCode.Failed, "There are no elections yet.") { Outcome = OperatorOutcome.NotFound }
+            : selection;
+    }
+
+    /// <summary>The selection is made once, because an election stops matching --state when it changes.</summary>
+    private static async Task<Selection> ReadAgainAsync(Call call, Selection.Several earlier, CancellationToken cancellationToken)
+    {
+        var status = await call.GetCurrentStatusAsync(cancellationToken);
+        var names = earlier.Elections.Select(election => election.Name);
+        return new Selection.Several(status, [.. status.Elections.IntersectBy(names, election => election.Name)]);
     }
 
     private bool IsMet(Call call, ElectionStatus election) => (call.Get(_for) ?? ForLeader) switch

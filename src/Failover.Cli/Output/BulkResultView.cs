@@ -18,7 +18,7 @@ internal static class BulkResultView
         }
         else
         {
-            PrintLines(printer, done, MaxSuccesses, _ => isDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "));
+            PrintLines(printer, done, MaxSuccesses, _ => ResultView.Verdict(isDryRun));
             PrintLines(
                 printer,
                 failed,
@@ -48,8 +48,7 @@ internal static class BulkResultView
         foreach (var group in groups.Take(max))
         {
             var names = Words.List([.. group.Select(report => report.Election).OfType<string>()], max: 3);
-            var message = DisplayText.Of(ResultText.WithoutDryRun(group.Key.Message)).TrimEnd('.');
-            printer.Line(verdict(group.Key.Outcome), names.Length == 0 ? "" : $"{names}: ", $"{message}.");
+            printer.Line(verdict(group.Key.Outcome), names.Length == 0 ? "" : $"{names}: ", ResultView.Sentence(group.Key.Message));
         }
 
         if (groups.Length > max)

@@ -10,7 +10,7 @@ public sealed class QueryCommandTests
     [InlineData("elections dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
     [InlineData("members", "GET /failover/status", "n1|none|n3#3|coordinator")]
     [InlineData("requests", "GET /failover/status", "No pending promotion requests")]
-    [InlineData("explain dispatcher", "GET /failover/elections/dispatcher/explain", "n1 leads because|n2 would follow|it is drained")]
+    [InlineData("explain dispatcher", "GET /failover/elections/dispatcher, GET /failover/elections/dispatcher/explain", "n1 leads because|n2 would follow|it is drained")]
     [InlineData("policy show dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "--request-timeout|1m|--on-timeout|escalate")]
     public async Task Reads_and_shows(string line, string expected, string shown)
     {
@@ -134,7 +134,8 @@ public sealed class QueryCommandTests
         var tool = new Tool(member);
 
         Assert.Equal(1, await tool.RunAsync("elections", "other"));
-        Assert.Contains("there is no such thing.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.StartsWith("failover: No election matches 'other'.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Check the path", tool.Error.Text, StringComparison.Ordinal);
 
         var lost = new Tool().With("FAILOVER_SERVERS", $"{member.Url}/elsewhere");
         Assert.Equal(1, await lost.RunAsync("status"));
