@@ -73,7 +73,9 @@ internal sealed class LastResort(int hidden)
         try
         {
             string[] command = [Shell, "-c", Script.ReplaceLineEndings("\n"), "last-resort", $"{Environment.ProcessId}"];
-            var id = UnixProcess.Spawn(command, hidden, (int)input.DangerousGetHandle());
+
+            // Variables change what a shell does. With TMOUT, bash's read times out, which looks like a closed pipe.
+            var id = UnixProcess.Spawn(command, variables: [], hidden, (int)input.DangerousGetHandle());
             if (UnixProcess.Wait(id) is { Code: not 0 } exit)
             {
                 throw new Win32Exception($"it {exit.Description}");

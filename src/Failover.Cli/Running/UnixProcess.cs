@@ -1,4 +1,3 @@
-using System.Collections;
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 
@@ -20,15 +19,15 @@ internal static unsafe partial class UnixProcess
 
     /// <summary>Starts a program with default signal handling, although .NET ignores SIGPIPE.</summary>
     /// <param name="command">The program's full path, followed by its arguments.</param>
+    /// <param name="variables">Its whole environment, as <c>NAME=value</c>.</param>
     /// <param name="hidden">A descriptor to close in the new process.</param>
     /// <param name="input">The descriptor of its standard input, or null for /dev/null.</param>
     /// <exception cref="Win32Exception">The program cannot be started.</exception>
-    public static int Spawn(string[] command, int hidden, int? input = null)
+    public static int Spawn(string[] command, IEnumerable<string> variables, int hidden, int? input = null)
     {
         var actions = stackalloc long[OpaqueSize];
         var attributes = stackalloc long[OpaqueSize];
         var signals = stackalloc long[OpaqueSize];
-        var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(entry => $"{entry.Key}={entry.Value}");
         Check(InitActions(actions));
         Check(InitAttributes(attributes));
         try

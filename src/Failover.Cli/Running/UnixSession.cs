@@ -1,3 +1,4 @@
+using System.Collections;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
@@ -50,7 +51,8 @@ internal sealed partial class UnixSession(int guardian, Func<IEnumerable<int>> l
     public override (int Id, Func<ProgramExit> Wait) Start(string[] command)
     {
         _lastResort!.Prepare();
-        var id = UnixProcess.Spawn(command, _hidden);
+        var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(entry => $"{entry.Key}={entry.Value}");
+        var id = UnixProcess.Spawn(command, variables, _hidden);
         Track(id);
         return (id, () => UnixProcess.Wait(id));
     }

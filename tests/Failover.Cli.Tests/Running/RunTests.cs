@@ -110,6 +110,30 @@ public sealed class RunTests : IDisposable
         Assert.Equal("[a b][][--help][--][$HOME][\"%PATH%\\][é][jobs][1][n1][kept][][]", output);
     }
 
+    /// <summary>If /bin/sh is bash, TMOUT would end the last resort's wait, and it would kill the program.</summary>
+    [Fact]
+    public async Task The_last_resort_inherits_no_variables()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The test reads /proc.");
+
+        // The program prints the environment of the shell whose last argument is the guardian's id.
+        const string script = """
+            for process in /proc/[0-9]*; do
+                case $(tr '\0' ' ' <"$process/cmdline") in
+                    *" last-resort $PPID ") echo "last resort: [$(tr '\0' ' ' <"$process/environ")]" ;;
+                esac
+            done 2>/dev/null
+            echo "program: $TMOUT"
+            """;
+        using var port = new ReservedPort();
+        var wrapper = ToolProcess.Start([.. OnlyVoter(port), "--", "sh", "-c", script], _folder.FullName, ("TMOUT", "900"));
+
+        var (exitCode, output, log) = await ToolProcess.FinishAsync(wrapper);
+
+        Assert.True(exitCode == 0, log);
+        Assert.Equal("last resort: []\nprogram: 900\n", output);
+    }
+
     /// <summary>The command line of a wrapper that is its own cluster, and exits with its program.</summary>
     internal static string[] OnlyVoter(ReservedPort port) =>
     [

@@ -32,7 +32,7 @@ public sealed class UnixTests : IDisposable
         var ready = _folder.PathOf("ready");
         var script = $"(trap '' TERM; : >'{ready}'; exec sleep 120) >/dev/null 2>&1 & wait";
         using var unused = File.OpenHandle("/dev/null");
-        var program = UnixProcess.Spawn(["/bin/sh", "-c", script], (int)unused.DangerousGetHandle());
+        var program = UnixProcess.Spawn(["/bin/sh", "-c", script], [$"PATH={Environment.GetEnvironmentVariable("PATH")}"], (int)unused.DangerousGetHandle());
         var exit = Task.Factory.StartNew(
             () => UnixProcess.Wait(program), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         var session = new UnixSession(GetSid(0), listProcesses: () => []);
