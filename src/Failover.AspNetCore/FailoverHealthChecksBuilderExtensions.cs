@@ -1,4 +1,5 @@
 using Failover.AspNetCore.Health;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Microsoft.Extensions.DependencyInjection;
@@ -45,5 +46,30 @@ public static class FailoverHealthChecksBuilderExtensions
         }
 
         return builder;
+    }
+
+    /// <summary>
+    /// Adds <c>failover-voter-links</c> (tags <c>ready</c> and <c>failover</c>). After startup, it is unhealthy until this voter has Raft
+    /// channels in both directions with every voter that is up, for at most 60 seconds. It then stays healthy.
+    /// </summary>
+    /// <remarks>
+    /// Use it if readiness paces a rolling restart, and voters return at new addresses, as in Kubernetes. A voter has a session as soon as
+    /// the coordinator reaches it, but the other voters may still have its old address in a DNS cache. A non-voting member waits only for
+    /// its session.
+    /// </remarks>
+    /// <param name="builder">The builder returned by <c>AddHealthChecks</c>.</param>
+    /// <example>
+    /// <code>
+    /// builder.Services.AddHealthChecks().AddFailover().AddFailoverVoterLinks();
+    /// </code>
+    /// </example>
+    public static IHealthChecksBuilder AddFailoverVoterLinks(this IHealthChecksBuilder builder)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+
+        builder.Services.AddHttpContextAccessor();
+        builder.Services.TryAddSingleton(services => ActivatorUtilities.CreateInstance<VoterLinksCheck>(services, TimeProvider.System));
+        builder.Services.AddHostedService(services => services.GetRequiredService<VoterLinksCheck>());
+        return builder.AddCheck<VoterLinksCheck>("failover-voter-links", tags: [OwnTag, "ready"]);
     }
 }

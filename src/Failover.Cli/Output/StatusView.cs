@@ -93,13 +93,7 @@ internal static class StatusView
             new Piece($"{Words.Number(led)} of {Words.Number(all)} led", led == all ? Tone.Good : Tone.Bad),
             string.Concat(ElectionGrid.CountStates(status.Elections).Select(count => $", {count}")));
 
-        var tone = voters.Down.Count == 0 ? Tone.Good : voters.FailureTolerance == 0 ? Tone.Bad : Tone.Warning;
-        var others = status.Members.Count(member => member is { IsJoined: true, Session: not null });
-        printer.Line("Members: ", new Piece(VoterText.Summary(voters), tone), others == 0 ? "" : $"; {Words.Number(others)} non-voting");
-        if (VoterText.Warning(voters) is { } warning)
-        {
-            printer.Line(new Piece(warning, tone));
-        }
+        VoterView.Print(printer, status, voters);
     }
 
     private static void PrintElections(

@@ -36,6 +36,10 @@ internal sealed record StateUpdate
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? UnreachableVoters { get; init; }
 
+    /// <summary>The voters to which each voter reports no link, or null. Earlier releases omit and ignore it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, IReadOnlyList<string>>? MissingLinks { get; init; }
+
     /// <summary>
     /// Whether the responding member is itself non-voting. It may be the only remaining source of information, but it must not be followed,
     /// because two non-voting members could end up following each other.

@@ -29,6 +29,13 @@ public sealed record MemberStatus
     /// </summary>
     public string? Outage { get; init; }
 
+    /// <summary>
+    /// The voters that are up but lack a Raft channel to or from this voter, sorted by name. Two such voters cannot elect a coordinator
+    /// together. Empty for a non-voting member, and while the responding member has no session. It is not part of the log, so a link
+    /// between two other voters is reported a few seconds late.
+    /// </summary>
+    public IReadOnlyList<string> MissingLinks { get; init => field = value ?? []; } = [];
+
     /// <summary>The address that the member advertises to applications, or null.</summary>
     public string? Address { get; init; }
 

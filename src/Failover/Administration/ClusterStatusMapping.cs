@@ -50,6 +50,23 @@ internal static class ClusterStatusMapping
         }.WithOutageMarked();
     }
 
+    /// <summary>Lists each missing link at both of its voters, whichever of them has reported it.</summary>
+    public static ClusterStatus WithMissingLinks(this ClusterStatus status, IReadOnlyDictionary<string, IReadOnlyList<string>> reports)
+    {
+        if (reports.Count == 0 || !status.HasSession)
+        {
+            return status;
+        }
+
+        string[] up = [.. status.Members.Where(member => member is { IsJoined: false, Session: not null }).Select(member => member.Name)];
+        return status with { Members = [.. status.Members.Select(member => up.Contains(member.Name) ? WithLinks(member) : member)] };
+
+        MemberStatus WithLinks(MemberStatus voter) =>
+            voter with { MissingLinks = [.. up.Where(other => Reports(voter.Name, other) || Reports(other, voter.Name))] };
+
+        bool Reports(string voter, string other) => reports.GetValueOrDefault(voter)?.Contains(other) == true;
+    }
+
     private static MemberStatus[] Members(ClusterState state, VoterConfiguration voters, string? coordinator)
     {
         var led = new Lazy<ILookup<string?, ElectionState>>(() => state.Elections.Values.ToLookup(election => election.Leader?.Member));

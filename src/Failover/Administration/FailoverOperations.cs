@@ -36,7 +36,8 @@ internal sealed class FailoverOperations(
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
     public ClusterStatus Status => ClusterStatusMapping.Of(
-        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections);
+        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections)
+        .WithMissingLinks(feed.FindMissingLinks());
 
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 

@@ -34,6 +34,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private readonly VoterParts? _voter;
     private readonly IReplicatedLog _log;
     private readonly CertificateCheck _trial;
+    private readonly VoterLinks _links;
     private readonly OutageMonitor _outages;
     private readonly IAsyncDisposable _checks;
     private IAsyncDisposable? _formerVoterProbes;
@@ -91,11 +92,14 @@ internal sealed class MemberRuntime : IAsyncDisposable
         {
             Joined = () => settings.CanVote ? FindNonVoters(_feed.State) : [],
         };
+        _links = new VoterLinks(_port.Options, _feed, IsLinkedTo, _port.ProbeAsync);
+        _feed.FindMissingLinks = () => Followed?.MissingLinks ?? _links.FindMissing();
         _outages = new OutageMonitor(
             _port.Options, _feed, lease, _timeProvider, Logger(settings.CanVote ? LogCategories.ClusterPort : LogCategories.NonVoterLog))
         {
             ProbeOthers = _port.StatusProbe.ProbeAllAsync,
             Probe = _port.ProbeAsync,
+            IsLinkedTo = IsLinkedTo,
             Awaited = () => epochs?.Awaited ?? [],
             OwnProblem = () => _voter?.Disk.Problem,
             LeaseDuration = settings.Timing.Lease,
@@ -107,6 +111,9 @@ internal sealed class MemberRuntime : IAsyncDisposable
     }
 
     public MemberDriver Driver { get; }
+
+    /// <summary>The log of a non-voting member; null for a voter.</summary>
+    private NonVoterLog? Followed => _voter?.Log.Followed ?? _log as NonVoterLog;
 
     /// <summary>Opens the data directory and the port, and joins the cluster, without waiting for other members.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
@@ -166,6 +173,8 @@ internal sealed class MemberRuntime : IAsyncDisposable
     }
 
     private ILogger Logger(string category) => _loggers.CreateLogger(category);
+
+    private bool IsLinkedTo(string voter) => _voter?.Log.IsLinkedTo(voter) == true;
 
     private NonVoterLog CreateNonVoterLog(IReplicatedStateMachine machine, ClusterState? state) => new(
         _voters,
@@ -241,10 +250,11 @@ internal sealed class MemberRuntime : IAsyncDisposable
             if (_feed.Abandonment is null)
             {
                 await _voter.Locator.CheckAsync(cancellationToken).ConfigureAwait(false);
+                await _links.CheckAsync(cancellationToken).ConfigureAwait(false);
                 await _outages.CheckVoterAsync(cancellationToken).ConfigureAwait(false);
             }
         }
-        else if ((_voter?.Log.Followed ?? _log) is NonVoterLog followed)
+        else if (Followed is { } followed)
         {
             await _outages.CheckNonVoterAsync(followed, cancellationToken).ConfigureAwait(false);
         }

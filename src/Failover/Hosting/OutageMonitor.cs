@@ -22,6 +22,9 @@ internal sealed class OutageMonitor(
     /// <summary>How long a new cluster waits for its remaining members before warning. They are often started one at a time.</summary>
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>How long the Raft channels may take to open after a start or a membership change.</summary>
+    private static readonly TimeSpan LinkTimeout = TimeSpan.FromSeconds(3);
+
     private long _since = timeProvider.GetTimestamp();
     private long? _warnedAt;
     private bool? _wasVoter;
@@ -32,6 +35,9 @@ internal sealed class OutageMonitor(
 
     /// <summary>Probes one voter's address.</summary>
     public required Func<string, CancellationToken, Task<ProbeResult>> Probe { get; init; }
+
+    /// <summary>Returns whether the Raft channels to and from a voter are both open.</summary>
+    public required Func<string, bool> IsLinkedTo { get; init; }
 
     /// <summary>Returns the members that a new cluster still needs in order to bootstrap; empty afterwards.</summary>
     public required Func<IReadOnlyList<string>> Awaited { get; init; }
@@ -65,6 +71,11 @@ internal sealed class OutageMonitor(
 
         var isDue = TakeWarning(awaited.Count > 0 ? BootstrapTimeout : 2 * LeaseDuration > WarnAfter ? 2 * LeaseDuration : WarnAfter);
         var findings = await ProbeOthers(cancellationToken).ConfigureAwait(false);
+        if (awaited.Count == 0 && timeProvider.GetElapsedTime(_since) >= LinkTimeout)
+        {
+            findings = [.. findings.Select(CheckLink)];
+        }
+
         Publish(Describe(findings, Awaited()));
         if (isDue && !HasSession)
         {
@@ -115,7 +126,7 @@ internal sealed class OutageMonitor(
         var lacking = VoterSet.QuorumOf(others.Count + 1) - (others.Count + 1 - missing.Length);
         if (lacking <= 0)
         {
-            return null;
+            return DescribeMissingLinks(others, missing);
         }
 
         var (cause, toStart) = missing is [var only]
@@ -123,6 +134,36 @@ internal sealed class OutageMonitor(
             : ($"{string.Join(", ", missing[..^1])} and {missing[^1]} are not responding",
                 lacking == 1 ? "one of them" : $"{lacking} of them");
         return new Outage($"No majority: {cause}. No member can lead or be promoted. Start {toStart}.", missing);
+    }
+
+    /// <summary>Describes a majority that responds, but has no links; null if enough voters have one.</summary>
+    private static Outage? DescribeMissingLinks(IReadOnlyList<PeerFinding> others, string[] missing)
+    {
+        if (others.Count(finding => finding.IsReachable) + 1 >= VoterSet.QuorumOf(others.Count + 1))
+        {
+            return null;
+        }
+
+        var unlinked = string.Join(", ", others.Where(finding => finding.IsUnlinked).Select(finding => finding.Member));
+        return new Outage(
+            $"No majority: this member has no link to {unlinked}. Check that DNS and firewalls let the voters connect in both directions.",
+            missing);
+    }
+
+    /// <summary>A voter responds to a probe even if it cannot connect back, and then it accepts no Raft channel either.</summary>
+    private PeerFinding CheckLink(PeerFinding finding)
+    {
+        if (!finding.Responds || IsLinkedTo(finding.Member))
+        {
+            return finding;
+        }
+
+        var address = options.Voters.Value.AddressOf(options.Self);
+        return finding with
+        {
+            IsUnlinked = true,
+            Description = $"{finding.Description} has no link to this member: check that it can resolve and reach {address}",
+        };
     }
 
     private void Publish(Outage? outage)
@@ -174,7 +215,7 @@ internal sealed class OutageMonitor(
             return;
         }
 
-        var (voters, reachable) = (options.Members.Count, findings.Count(finding => finding.Responds) + 1);
+        var (voters, reachable) = (options.Members.Count, findings.Count(finding => finding.IsReachable) + 1);
         logger.NoCoordinator(
             Seconds, VoterSet.QuorumOf(voters), voters, reachable, others.Length > 0 ? others : "This machine may be too busy");
     }

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Failover.Audit;
 using Failover.Elections;
 using Failover.Operations;
@@ -32,6 +33,13 @@ internal sealed class ClusterFeed
         get => Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     } = [];
+
+    /// <inheritdoc cref="VoterLinks.FindMissing"/>
+    public Func<IReadOnlyDictionary<string, IReadOnlyList<string>>> FindMissingLinks
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = static () => ReadOnlyDictionary<string, IReadOnlyList<string>>.Empty;
 
     /// <summary>Why this member cannot lead; null while this member has a session or the cause is unknown.</summary>
     public Outage? Outage

@@ -83,6 +83,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <inheritdoc />
     public bool AreElectionsSlow => _active is { Log.AreElectionsSlow: true };
 
+    /// <inheritdoc cref="InboundChannels.IsLinkedTo" />
+    public bool IsLinkedTo(string voter) => _active?.Log is RaftLog log && log.IsLinkedTo(voter);
+
     /// <summary>Loads this member's voter set. Call it before the port opens and the log starts.</summary>
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
     public void Open()

@@ -17,6 +17,9 @@ internal sealed record ClusterPortOptions
     /// <summary>The history that this process belongs to. Default: none.</summary>
     public HistoryGuard History { get; init; } = new();
 
+    /// <summary>The missing links between voters, which handshakes carry. Default: none.</summary>
+    public LinkReports Links { get; init; } = new();
+
     /// <summary>Whether a process that is not a known voter may report a recovery, which stops this member. Default: true.</summary>
     public bool TrustsNonVoters { get; init; } = true;
 

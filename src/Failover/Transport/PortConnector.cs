@@ -117,6 +117,7 @@ internal sealed class PortConnector(
             JoinedPort = voters.HasVote ? null : Port,
             Generation = voters.Generation,
             History = options.History.Reported,
+            MissingLinks = voters.HasVote ? options.Links.Encode(voters) : default,
         };
         await connection.WriteAsync(request.Encode(), cancellationToken).ConfigureAwait(false);
         return await HandshakeReader.ReadResponseAsync(connection.Input, options.Versions, cancellationToken).ConfigureAwait(false);

@@ -229,6 +229,7 @@ internal sealed class PortListener : IAsyncDisposable
             if (isVoter && sender != SenderCheckResult.Duplicate && history == HistoryVerdict.Compatible)
             {
                 _peers.Note(request.Sender, request.Configuration);
+                _options.Links.Receive(request.Sender.Member, request.MissingLinks, voters);
             }
 
             var epochs = sender == SenderCheckResult.Verified ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;

@@ -38,6 +38,28 @@ public sealed class VoterTests
     }
 
     [Fact]
+    public async Task The_status_names_a_missing_link_instead_of_how_many_voters_may_fail()
+    {
+        var cluster = new FakeCluster();
+        var voter = cluster.Members[1];
+        cluster.Members =
+        [
+            voter with { Name = "n1" },
+            voter with { Name = "n2", MissingLinks = ["n3"] },
+            voter with { Name = "n3", MissingLinks = ["n2"] },
+        ];
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        // Every voter is up, which is all that this option checks.
+        Assert.Equal(0, await tool.RunAsync("status", "--check-voters"));
+
+        Assert.Contains("Members: 3 of 3 voters up, 1 link missing", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("No link between n2 and n3. ", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("may fail", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_list_shows_non_voting_members_and_whether_they_can_become_voters()
     {
         var cluster = new FakeCluster();

@@ -22,6 +22,7 @@ public sealed class OutageMonitorTests : IDisposable
     private readonly CurrentLease _lease = new();
     private string? _ownProblem;
     private IReadOnlyList<string> _awaited = [];
+    private bool _isLinked = true;
     private IReadOnlyList<PeerFinding> _others = [new("b", false, "b is away"), new("c", false, "c is away")];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -40,6 +41,26 @@ public sealed class OutageMonitorTests : IDisposable
         Assert.Equal(
             (3030, "No coordinator for 10 s: 2 of 3 members are needed, and 1 can be reached, this one included. b is away; c is away."),
             Assert.Single(_log.Entries));
+    }
+
+    [Theory]
+    [InlineData(true, "2 can be reached, this one included. b responded; c is away.")]
+    [InlineData(
+        false,
+        "1 can be reached, this one included. b responded has no link to this member: check that it can resolve and reach 127.0.0.1:1; " +
+        "c is away.")]
+    public async Task A_voter_that_responds_counts_as_reachable_only_with_a_link(bool isLinked, string expected)
+    {
+        (_isLinked, _others) = (isLinked, [new("b", true, "b responded"), new("c", false, "c is away")]);
+        var monitor = Create();
+
+        // The channels may still be opening.
+        await RunAsync(monitor, TimeSpan.FromSeconds(2));
+        Assert.Null(_feed.Outage);
+
+        await RunAsync(monitor, WarnAfter);
+        Assert.Equal((3030, $"No coordinator for 10 s: 2 of 3 members are needed, and {expected}"), Assert.Single(_log.Entries));
+        Assert.Equal(isLinked ? null : "No majority: this member has no link to b", _feed.Outage?.Text.Split('.')[0]);
     }
 
     [Fact]
@@ -221,6 +242,7 @@ public sealed class OutageMonitorTests : IDisposable
         {
             ProbeOthers = _ => Task.FromResult(_others),
             Probe = (_, _) => Task.FromResult(new ProbeResult(ProbeOutcome.Refused)),
+            IsLinkedTo = _ => _isLinked,
             Awaited = () => _awaited,
             OwnProblem = () => _ownProblem,
         };

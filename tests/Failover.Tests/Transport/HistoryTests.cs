@@ -97,6 +97,7 @@ public sealed class HistoryTests : IAsyncDisposable
             ProtocolVersions.Current, StreamKind.Raft, name, new(name, Guid.NewGuid()), name, Configuration: new(text, text, text))
         {
             History = ClusterHistory.Of(Recovered),
+            MissingLinks = ushort.MaxValue,
         };
 
         Assert.InRange(request.Encode().Length - WireHeader.Size, 0, 1024);

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
@@ -25,6 +26,9 @@ internal sealed class NonVoterLog(
     TimeProvider timeProvider,
     ILogger logger) : IReplicatedLog
 {
+    private static readonly IReadOnlyDictionary<string, IReadOnlyList<string>> NoMissingLinks =
+        ReadOnlyDictionary<string, IReadOnlyList<string>>.Empty;
+
     private readonly CancellationTokenSource _stopping = new();
     private readonly StateCursor _cursor = new(history, state, lease, timeProvider);
     private Task _following = Task.CompletedTask;
@@ -36,6 +40,9 @@ internal sealed class NonVoterLog(
 
     /// <summary>The outage that the followed voter reports, or null.</summary>
     public Outage? Outage { get; private set; }
+
+    /// <summary>The missing links between voters that the followed voter reports.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> MissingLinks { get; private set; } = NoMissingLinks;
 
     /// <inheritdoc />
     public long RaftTerm => 0;
@@ -176,6 +183,7 @@ internal sealed class NonVoterLog(
     {
         _lastResponseAt = timeProvider.GetTimestamp();
         Outage = update.Outage is { } text ? new Outage(text, update.UnreachableVoters) : null;
+        MissingLinks = update.MissingLinks ?? NoMissingLinks;
         if (_cursor.Advance(update))
         {
             logger.HistorySwitched(

@@ -77,6 +77,7 @@ internal sealed class StateServer(
                 Coordinator = feed.Coordinator,
                 Outage = outage?.Text,
                 UnreachableVoters = outage?.UnreachableVoters,
+                MissingLinks = feed.FindMissingLinks() is { Count: > 0 } links ? links : null,
                 Voters = current.Members.Keys.ToDictionary(name => name, current.AddressOf, StringComparer.Ordinal),
                 FormerVoters = current.FormerHosts is { Count: > 0 } former ? former : null,
                 IsJoined = !current.HasVote || history.Abandonment is not null,

@@ -76,6 +76,9 @@ internal sealed class RaftLog : IReplicatedLog
     /// <summary>Monitors this member's writes, or null.</summary>
     public DiskWatch? Disk { get; init; }
 
+    /// <inheritdoc cref="InboundChannels.IsLinkedTo" />
+    public bool IsLinkedTo(string voter) => _member?.Inbound.IsLinkedTo(voter) == true;
+
     /// <inheritdoc />
     /// <exception cref="DataDirectoryException">The data directory is in use, another member's, or damaged.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
@@ -239,7 +242,7 @@ internal sealed class RaftLog : IReplicatedLog
         heartbeats.Start();
 
         // Set before the node starts, because the observer may call back as soon as this member leads.
-        _member = new Member(node, leadership, timer, heartbeats);
+        _member = new Member(node, leadership, timer, heartbeats, inbound);
 
         // Notify followers of a commit immediately instead of with the next heartbeat.
         storage.Committed = node.SendHeartbeats;
@@ -308,5 +311,6 @@ internal sealed class RaftLog : IReplicatedLog
     }
 
     /// <summary>The components that participate in the cluster.</summary>
-    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Timer, HeartbeatLoop Heartbeats);
+    private sealed record Member(
+        RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Timer, HeartbeatLoop Heartbeats, InboundChannels Inbound);
 }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Failover.Raft;
 
 /// <summary>
@@ -6,6 +8,7 @@ namespace Failover.Raft;
 /// </summary>
 internal sealed class InboundChannels(IReadOnlyCollection<MemberLink> links, TimeProvider time)
 {
+    private readonly ConcurrentDictionary<string, int> _openByMember = new(StringComparer.Ordinal);
     private long _closedAt = time.GetTimestamp();
     private int _open;
 
@@ -24,10 +27,19 @@ internal sealed class InboundChannels(IReadOnlyCollection<MemberLink> links, Tim
         }
     }
 
-    public void OnOpened() => Interlocked.Increment(ref _open);
+    /// <summary>Whether a voter's channel to this member is open, and so is this member's channel to that voter.</summary>
+    public bool IsLinkedTo(string voter) =>
+        _openByMember.GetValueOrDefault(voter) > 0 && links.Any(link => link.Member == voter && link.IsOpen);
 
-    public void OnClosed()
+    public void OnOpened(string member)
     {
+        _openByMember.AddOrUpdate(member, 1, static (_, open) => open + 1);
+        Interlocked.Increment(ref _open);
+    }
+
+    public void OnClosed(string member)
+    {
+        _openByMember.AddOrUpdate(member, 0, static (_, open) => open - 1);
         Volatile.Write(ref _closedAt, time.GetTimestamp());
         Interlocked.Decrement(ref _open);
     }

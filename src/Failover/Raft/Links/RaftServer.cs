@@ -64,7 +64,7 @@ internal sealed class RaftServer : IAsyncDisposable
         using var slots = new SemaphoreSlim(MaxRequests, MaxRequests);
         var pieces = new Pieces();
         var committing = Task.CompletedTask;
-        _inbound.OnOpened();
+        _inbound.OnOpened(channel.Remote.Member);
         try
         {
             await foreach (var frame in channel.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
@@ -99,7 +99,7 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         finally
         {
-            _inbound.OnClosed();
+            _inbound.OnClosed(channel.Remote.Member);
 
             // Wait for pending requests to release the semaphore before it is disposed.
             for (var slot = 0; slot < MaxRequests; slot++)

@@ -36,6 +36,9 @@ internal sealed record HandshakeRequest(
     /// <summary>See <see cref="HistoryGuard.Reported"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }
 
+    /// <summary>See <see cref="LinkReports"/>. It is omitted if it is 0, as it always is by release 1.1 and earlier.</summary>
+    public ushort MissingLinks { get; init; }
+
     public byte[] Encode()
     {
         using var body = new MemoryStream();
@@ -53,6 +56,10 @@ internal sealed record HandshakeRequest(
             WireBody.WriteInt64(body, JoinedPort ?? NoPort);
             WireBody.WriteInt64(body, Generation);
             WireBody.WriteHistory(body, History);
+            if (MissingLinks != 0)
+            {
+                WireBody.WriteUInt16(body, MissingLinks);
+            }
         }
 
         return WireHeader.Frame(WireHeader.RequestMagic, Versions, body.ToArray());
@@ -85,6 +92,7 @@ internal sealed record HandshakeRequest(
                 JoinedPort = port == NoPort ? null : (int)port,
                 Generation = generation,
                 History = body.ReadHistory(),
+                MissingLinks = body.IsAtEnd ? default : body.ReadUInt16(),
             };
     }
 }

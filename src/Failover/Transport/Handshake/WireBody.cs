@@ -42,6 +42,14 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         stream.Write(bytes);
     }
 
+    /// <inheritdoc cref="WriteInt64"/>
+    public static void WriteUInt16(Stream stream, ushort number)
+    {
+        Span<byte> bytes = stackalloc byte[sizeof(ushort)];
+        BinaryPrimitives.WriteUInt16LittleEndian(bytes, number);
+        stream.Write(bytes);
+    }
+
     /// <summary>
     /// Writes a possibly empty text as a length byte followed by UTF-8. Control characters are removed because readers reject them, and
     /// long text is truncated at a character boundary.
@@ -128,6 +136,8 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     }
 
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
+
+    public ushort ReadUInt16() => BinaryPrimitives.ReadUInt16LittleEndian(Take(sizeof(ushort)));
 
     /// <exception cref="HandshakeException">The name is empty, or has control characters that could forge log lines.</exception>
     public string ReadName() =>

@@ -4,4 +4,11 @@ namespace Failover.Transport;
 /// <param name="Member">The member's name.</param>
 /// <param name="Responds">Whether it responded as that member of this cluster.</param>
 /// <param name="Description">Its name, address and response, for a log message.</param>
-internal sealed record PeerFinding(string Member, bool Responds, string Description);
+internal sealed record PeerFinding(string Member, bool Responds, string Description)
+{
+    /// <summary>Whether it responded, but lacks a Raft channel to or from this member.</summary>
+    public bool IsUnlinked { get; init; }
+
+    /// <summary>Whether it can form a majority together with this member.</summary>
+    public bool IsReachable => Responds && !IsUnlinked;
+}
