@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json;
 using Failover.Cli.Serving;
 using Failover.Configuration;
 using Microsoft.AspNetCore.Connections;
@@ -27,6 +28,9 @@ internal abstract class HostCommand : CliCommand
 
     private readonly Option<string?> _data =
         Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", MaxPathLength, "directory");
+
+    private readonly Option<string?> _auditFile = Parsers.Text(
+        AuditFile.Option, $"A file to which this member appends the audit trail. [{AuditFile.Key}]", MaxPathLength, "file");
 
     private readonly Option<string[]> _http;
 
@@ -72,7 +76,7 @@ internal abstract class HostCommand : CliCommand
                 result.AddError($"--settings: there is no file '{file.Value}'.");
             }
         });
-        foreach (var option in new Option[] { _member, _members, _join, _listen, _data, _http, _settings, _anonymous })
+        foreach (var option in new Option[] { _member, _members, _join, _listen, _data, _auditFile, _http, _settings, _anonymous })
         {
             Options.Add(option);
         }
@@ -132,6 +136,7 @@ internal abstract class HostCommand : CliCommand
         Join = call.Get(_join)!,
         ListenAddress = call.Get(_listen),
         DataDirectory = call.Get(_data),
+        AuditFile = call.Get(_auditFile),
         Urls = call.Get(_http)!,
         AllowsAnonymous = call.Get(_anonymous),
         IsJoinPresent = call.Parse.GetResult(_join) is { Implicit: false },
@@ -145,6 +150,8 @@ internal abstract class HostCommand : CliCommand
     {
         CliException described => described,
         OptionsValidationException invalid => Invalid([.. invalid.Failures]),
+        InvalidDataException when error.InnerException?.InnerException is JsonException syntax =>
+            Invalid([$"{error.Message} {DescribeSyntax(syntax)}"]),
         InvalidDataException or FormatException =>
             Invalid([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]),
         IOException { InnerException: AddressInUseException } =>
@@ -152,6 +159,10 @@ internal abstract class HostCommand : CliCommand
         FailoverException or DataDirectoryException or SocketException => new CliException(ExitCode.Failed, error.Message, error),
         _ => null,
     };
+
+    /// <summary>The parser ends its message with a position that counts from zero, unlike an editor.</summary>
+    private static string DescribeSyntax(JsonException error) =>
+        $"Invalid JSON at line {error.LineNumber + 1}, position {error.BytePositionInLine + 1}: {error.Message.Split(" LineNumber: ")[0]}";
 
     private static CliException Invalid(string[] problems) => problems.Length == 1
         ? CliException.Usage(problems[0])

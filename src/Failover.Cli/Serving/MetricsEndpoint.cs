@@ -26,12 +26,7 @@ internal static class MetricsEndpoint
     /// <exception cref="CliException">The setting for anonymous access is invalid.</exception>
     public static void Map(WebApplication app, bool allowsLocalRequests)
     {
-        var isPublic = false;
-        if (app.Configuration[AnonymousKey] is { Length: > 0 } value && !bool.TryParse(value, out isPublic))
-        {
-            throw CliException.Usage($"{AnonymousKey} = '{value}': must be true or false.");
-        }
-
+        var isPublic = BooleanSetting.Read(app.Configuration, AnonymousKey);
         app.MapPrometheusScrapingEndpoint("/metrics", meterProvider: null, pipeline => pipeline.Use(AuthorizeAsync), optionsName: null);
 
         async Task AuthorizeAsync(HttpContext context, RequestDelegate next)

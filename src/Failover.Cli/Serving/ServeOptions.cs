@@ -28,6 +28,9 @@ internal sealed record ServeOptions
 
     public string? DataDirectory { get; init; }
 
+    /// <summary>The file that archives the audit trail.</summary>
+    public string? AuditFile { get; init; }
+
     /// <summary>The listen URLs of the management API.</summary>
     public IReadOnlyList<string> Urls { get; init; } = [];
 

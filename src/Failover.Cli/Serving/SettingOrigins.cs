@@ -11,6 +11,9 @@ internal sealed partial class SettingOrigins
 {
     private readonly List<(string Key, string Value, string File)> _settings = [];
 
+    public static string PathOf(FileConfigurationProvider file) =>
+        file.Source.FileProvider?.GetFileInfo(file.Source.Path!).PhysicalPath ?? file.Source.Path!;
+
     /// <summary>Records the settings whose effective values come from files.</summary>
     public void Record(IConfigurationRoot configuration)
     {
@@ -19,7 +22,7 @@ internal sealed partial class SettingOrigins
             if (value is not null
                 && configuration.Providers.LastOrDefault(provider => provider.TryGet(key, out _)) is FileConfigurationProvider file)
             {
-                _settings.Add((key, value, file.Source.FileProvider?.GetFileInfo(file.Source.Path!).PhysicalPath ?? file.Source.Path!));
+                _settings.Add((key, value, PathOf(file)));
             }
         }
     }

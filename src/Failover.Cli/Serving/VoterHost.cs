@@ -17,6 +17,7 @@ namespace Failover.Cli.Serving;
 internal sealed class VoterHost : IAsyncDisposable
 {
     private const string Name = "failover";
+    private const string WaitForLinksKey = "Health:WaitForVoterLinks";
 
     /// <summary>The category that logs startup failures. It is muted during startup, because the CLI reports them itself.</summary>
     private const string HostCategory = "Microsoft.Extensions.Hosting.Internal.Host";
@@ -40,6 +41,7 @@ internal sealed class VoterHost : IAsyncDisposable
         });
         AddSettings(builder.Configuration, options);
         origins?.Record(builder.Configuration);
+        MisplacedVoters.Check(builder.Configuration, options);
         Operators = TokenRegistry.Read(builder.Configuration, options.Token);
         AllowsAnonymous = options.AllowsAnonymous;
 
@@ -47,9 +49,14 @@ internal sealed class VoterHost : IAsyncDisposable
         builder.Services.AddSystemd().AddWindowsService();
         builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
             .ConfigureHttp(http => http.AllowAnonymousOnLoopback = options.AllowsAnonymous);
-        builder.Services.AddFailover(options.ApplyTo);
+        AuditFile.AddTo(builder.Services.AddFailover(options.ApplyTo), builder.Configuration, options.AuditFile);
         options.Run?.AddTo(builder);
-        builder.Services.AddHealthChecks().AddFailover();
+        var checks = builder.Services.AddHealthChecks().AddFailover();
+        if (BooleanSetting.Read(builder.Configuration, WaitForLinksKey))
+        {
+            checks.AddFailoverVoterLinks();
+        }
+
         TokenAuthentication.AddTo(builder.Services, Operators);
         MetricsEndpoint.AddTo(builder.Services);
         ServeUrls(builder, options);

@@ -81,6 +81,68 @@ public sealed class SettingsFileTests : IDisposable
         Assert.Contains($"{subject} set in {SettingsFile}", Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""{ "Join": "n1:7101" }""", "Join", "Join")]
+    [InlineData("""{ "join": [ "n1" ] }""", "join:0", "Join")]
+    [InlineData("""{ "Members": { "n1": "n1:7101" }, "Failover": { "Member": "n1" } }""", "Members:n1", "Members")]
+    [InlineData("""{ "Failovr": { "Join": "n1:7101,n2:7101" } }""", "Failovr:Join", "Join")]
+    [InlineData("""{ "Failover__Join": "n1:7101" }""", "Failover__Join", "Join")]
+    public async Task Voters_outside_the_Failover_section_are_rejected_with_the_fix(string content, string key, string setting)
+    {
+        await File.WriteAllTextAsync(SettingsFile, content, Cancelled);
+        string[][] commands = [["serve", "--settings", SettingsFile], ["run", "jobs", "--settings", SettingsFile, "--", ToolProcess.DotNet]];
+        foreach (var command in commands)
+        {
+            var tool = new Tool();
+
+            Assert.Equal(2, await tool.RunAsync(command));
+
+            var error = Assert.Single(tool.ServiceErrors);
+            Assert.Contains($"{SettingsFile} sets '{key}' outside the \"Failover\" section", error, StringComparison.Ordinal);
+            Assert.Contains($$"""{ "Failover": { "{{setting}}": ... } }""", error, StringComparison.Ordinal);
+        }
+    }
+
+    /// <summary>An invalid setting is appended, so that the member reports all errors instead of starting.</summary>
+    [Theory]
+    [InlineData("""{ "Members": [ "cache:6379" ], "Failover": { "Join": "127.0.0.1:7101" } }""", "--grace=1s")]
+    [InlineData("""{ "Members": [ "cache:6379" ] }""", "--join=127.0.0.1:7101")]
+    [InlineData("""{ "Club": { "Members": [ "alice" ] } }""", "--grace=1s")]
+    public async Task The_program_may_have_its_own_setting_with_such_a_name(string content, string option)
+    {
+        await File.WriteAllTextAsync(SettingsFile, content, Cancelled);
+        var tool = new Tool();
+
+        await tool.RunAsync("run", "jobs", "--settings", SettingsFile, option, "--Failover:WarmUp=maybe", "--", ToolProcess.DotNet);
+
+        Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+    }
+
+    [Fact]
+    public async Task Misplaced_voters_in_the_working_directorys_file_are_rejected()
+    {
+        await File.WriteAllTextAsync(SettingsFile, """{ "Join": "n1:7101" }""", Cancelled);
+
+        var (exitCode, _, error) = await ToolProcess.FinishAsync(
+            ToolProcess.Start([.. ToolProcess.Cli, "run", "jobs", "--", ToolProcess.DotNet], _folder.FullName));
+
+        Assert.True(exitCode == 2, error);
+        Assert.Contains("appsettings.json sets 'Join' outside", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_syntax_error_has_its_position()
+    {
+        await File.WriteAllTextAsync(SettingsFile, "{ \"Failover\": {\n  \"ClusterId\": \"shop\"\n  \"Member\": \"n1\"\n} }", Cancelled);
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync("serve", "--settings", SettingsFile));
+
+        var error = Assert.Single(tool.ServiceErrors);
+        Assert.Contains($"'{SettingsFile}'. Invalid JSON at line 3, position 3: ", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("LineNumber", error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_file_is_not_blamed_for_a_value_that_the_command_line_overrides()
     {

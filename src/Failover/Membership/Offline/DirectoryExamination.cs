@@ -15,7 +15,10 @@ internal static class DirectoryExamination
 {
     /// <summary>The files that a directory may contain and still count as empty.</summary>
     private static readonly string[] IgnoredEntries =
-        ["lock", "lock.holder", "recover", "recover.rejected", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
+    [
+        "lock", "lock.holder", "recover", "recover.rejected", "rejoin", "progress", "progress.new", "member.new", "lost+found",
+        "audit.jsonl", // The deployment files keep the audit file in the data directory.
+    ];
 
     /// <summary>Examines any directory. If a process is using it, only its metadata files are read.</summary>
     public static async Task<DirectoryReport> ReadAsync(string directory, TimeProvider timeProvider, CancellationToken cancellationToken)
