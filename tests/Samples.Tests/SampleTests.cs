@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text;
 using Failover.Testing;
 
 namespace Samples.Tests;
@@ -23,6 +24,43 @@ public sealed class SampleTests
         {
             await sample.LineAsync($"orders.{index} started in term");
         }
+    }
+
+    [Fact]
+    public async Task Tenants_follows_its_file_however_an_editor_saves_it()
+    {
+        using var directory = new TempDirectory();
+        var file = Path.Combine(directory.FullName, "tenants.txt");
+        File.Copy(Path.Combine(Repository.Root, "samples", "Tenants", "tenants.txt"), file);
+        await using var sample = new RunningSample("Tenants", $"--Tenants={file}");
+        await LineAsync("acme started in term 1");
+
+        await SaveAsync("bom\r\n\r\n  acme \r\n", new UTF8Encoding(encoderShouldEmitUTF8Identifier: true));
+        await LineAsync("bom started in term");
+        await LineAsync("contoso stopped");
+        await SaveAsync("utf-16\r\nacme\r\n \r\n", Encoding.Unicode);
+        await LineAsync("utf-16 started in term");
+        await SaveAsync("", Encoding.ASCII);
+        await sample.LineAsync("The tenant file is empty");
+
+        Assert.DoesNotContain("acme stopped", sample.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("invalid keys", sample.Output, StringComparison.Ordinal);
+
+        Task LineAsync(string start) => sample.LineAsync(line => line.StartsWith(start, StringComparison.Ordinal), $"'{start}'");
+
+        Task SaveAsync(string text, Encoding encoding) => Eventually.TrueAsync("the file is saved", async () =>
+        {
+            try
+            {
+                await File.WriteAllTextAsync(file, text, encoding, Cancelled);
+                return true;
+            }
+            catch (IOException)
+            {
+                // The sample is reading it.
+                return false;
+            }
+        });
     }
 
     /// <summary>As docs/getting-started.md has it: first alone, then with two others, then one is killed.</summary>
