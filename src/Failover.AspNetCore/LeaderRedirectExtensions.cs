@@ -1,4 +1,5 @@
 using Failover.AspNetCore.Redirects;
+using Microsoft.AspNetCore.Routing;
 
 namespace Microsoft.AspNetCore.Builder;
 
@@ -33,7 +34,44 @@ public static class LeaderRedirectExtensions
         {
             if (endpoint.RequestDelegate is { } next)
             {
-                endpoint.RequestDelegate = new LeaderRedirect(election, next).InvokeAsync;
+                endpoint.RequestDelegate = context => LeaderRedirect.ForElectionAsync(context, election, next);
+            }
+        });
+        return builder;
+    }
+
+    /// <summary>
+    /// Runs an endpoint, or a group of endpoints, only on the leader of the key in its route. Other members respond as described for
+    /// <see cref="RedirectToLeader{TBuilder}(TBuilder, string)"/>, or with 404 if the key has no election, and 400 if it is invalid.
+    /// </summary>
+    /// <typeparam name="TBuilder">The type of the builder.</typeparam>
+    /// <param name="builder">The builder returned by <c>MapGet</c>, <c>MapGroup</c> or a similar method.</param>
+    /// <param name="group">The name of an election group that is registered in this host.</param>
+    /// <param name="routeParameter">The route parameter whose value is the key. Keys are case-sensitive.</param>
+    /// <returns>The same builder.</returns>
+    /// <exception cref="ArgumentException">A name is empty.</exception>
+    /// <example>
+    /// <code>
+    /// app.MapPost("/tenants/{id}/import", (string id) => Results.Accepted()).RedirectToLeader("tenant", routeParameter: "id");
+    /// </code>
+    /// </example>
+    public static TBuilder RedirectToLeader<TBuilder>(this TBuilder builder, string group, string routeParameter)
+        where TBuilder : IEndpointConventionBuilder
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(group);
+        ArgumentException.ThrowIfNullOrWhiteSpace(routeParameter);
+        builder.Add(endpoint =>
+        {
+            if (endpoint is RouteEndpointBuilder { RoutePattern: var route } && route.GetParameter(routeParameter) is null)
+            {
+                throw new InvalidOperationException(
+                    $"RedirectToLeader(\"{group}\", \"{routeParameter}\") needs the parameter {{{routeParameter}}} in the route " +
+                    $"'{route.RawText}'. Pass the name of the route parameter that contains the key.");
+            }
+
+            if (endpoint.RequestDelegate is { } next)
+            {
+                endpoint.RequestDelegate = context => LeaderRedirect.ForKeyAsync(context, group, routeParameter, next);
             }
         });
         return builder;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Failover.AspNetCore.Responses;
-using Failover.AspNetCore.Routing;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Redirects;
@@ -10,7 +10,7 @@ namespace Failover.AspNetCore.Redirects;
 /// Two members at different log positions could redirect a request back and forth. Each redirect therefore carries the term of its target,
 /// and a non-leader redirects again only to a higher term. Terms only increase, so no loop can form.
 /// </remarks>
-internal sealed class LeaderRedirect(string election, RequestDelegate next)
+internal static class LeaderRedirect
 {
     /// <summary>The query parameter that carries the term. It is removed before the endpoint runs.</summary>
     public const string TermParameter = "failover-term";
@@ -22,34 +22,73 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
     public static Uri? AddressOf(LeaderInfo leader) =>
         Uri.TryCreate(leader.Address, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address : null;
 
-    /// <summary>Handles one request.</summary>
-    public Task InvokeAsync(HttpContext context)
+    /// <summary>Handles a request for an ordinary election or a partition.</summary>
+    public static Task ForElectionAsync(HttpContext context, string election, RequestDelegate next) =>
+        HandleAsync(context, LeaderView.OfElection(context.RequestServices, election), next);
+
+    /// <summary>Handles a request for the key of a group that its route contains.</summary>
+    public static Task ForKeyAsync(HttpContext context, string group, string routeParameter, RequestDelegate next)
     {
-        var local = context.RequestServices.GetElection(election);
+        ElectionKey key;
+        try
+        {
+            key = new ElectionKey(group, Convert.ToString(context.Request.RouteValues[routeParameter], CultureInfo.InvariantCulture)!);
+        }
+        catch (ArgumentException error) when (error.ParamName == "key")
+        {
+            return RejectAsync(
+                context,
+                $"'{routeParameter}' must be valid Unicode text of 1 to {ElectionKey.MaxKeyLength} characters",
+                StatusCodes.Status400BadRequest);
+        }
+
+        return HandleAsync(context, LeaderView.OfKey(context.RequestServices, key), next);
+    }
+
+    private static Task HandleAsync(HttpContext context, LeaderView view, RequestDelegate next)
+    {
         var sentForTerm = TakeTerm(context.Request);
-        if (local.IsLeader)
+        if (view.IsLeader)
         {
             return next(context);
         }
 
+        var election = ElectionNames.Display(view.Election);
         if (context.Request.Headers.ContainsKey(RoutedHeader))
         {
             return RejectAsync(context, $"this member is not the leader of '{election}'", StatusCodes.Status421MisdirectedRequest);
         }
 
-        if (context.RequestServices.GetOutage(local) is not null)
+        if (view.IsOutOfDate)
         {
             return RejectAsync(context, Problems.DescribeUnknownLeader(election));
         }
 
-        var now = local.Current;
-        return now.Leader is not { } leader ? RejectAsync(context, $"'{election}' has no leader")
-            : now.IsSelf ? RejectAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader")
-            : sentForTerm >= now.Term ? RejectAsync(
-                context, $"the leader of '{election}' is changing: this member knows of no newer leader than the one in the redirect")
-            : AddressOf(leader) is not { } address ? RejectAsync(
-                context, $"the leader of '{election}', {leader.Member}, advertises no HTTP address: set AdvertisedAddress on that member")
-            : RedirectAsync(context, address, now.Term);
+        if (view.Current is not { } now)
+        {
+            return RejectAsync(context, $"there is no election '{election}'", StatusCodes.Status404NotFound);
+        }
+
+        if (now.Leader is not { } leader)
+        {
+            return RejectAsync(context, $"'{election}' has no leader");
+        }
+
+        if (now.IsSelf)
+        {
+            return RejectAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader");
+        }
+
+        if (sentForTerm >= now.Term)
+        {
+            return RejectAsync(
+                context, $"the leader of '{election}' is changing: this member knows of no newer leader than the one in the redirect");
+        }
+
+        return AddressOf(leader) is { } address
+            ? RedirectAsync(context, address, now.Term)
+            : RejectAsync(
+                context, $"the leader of '{election}', {leader.Member}, advertises no HTTP address: set AdvertisedAddress on that member");
     }
 
     private static Task RedirectAsync(HttpContext context, Uri address, long term)
