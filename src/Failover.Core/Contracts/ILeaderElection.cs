@@ -2,7 +2,8 @@ namespace Failover;
 
 /// <summary>
 /// This member's view of one election. Registered as a keyed service under the election's name; if the host has only one election, it can
-/// also be resolved without a key. See also <see cref="ILeaderElectionFactory"/>. Thread-safe.
+/// also be resolved without a key. A leader service gets its own from <see cref="Failover.Leadership.GetLeaderElection"/>. See also
+/// <see cref="ILeaderElectionFactory"/>. Thread-safe.
 /// </summary>
 public interface ILeaderElection
 {

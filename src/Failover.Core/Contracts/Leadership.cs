@@ -28,6 +28,14 @@ public abstract class Leadership
     /// </summary>
     public abstract CancellationToken Token { get; }
 
+    /// <summary>
+    /// Returns the election of this leadership, whether it is an ordinary election, a partition or a key of a group. A leader service uses
+    /// it to resign, hand over, confirm or report its position.
+    /// </summary>
+    /// <exception cref="NotSupportedException">The application has derived this class, and does not override the method.</exception>
+    public virtual ILeaderElection GetLeaderElection() =>
+        throw new NotSupportedException($"{GetType().Name} does not override {nameof(GetLeaderElection)}.");
+
     /// <summary>Throws if the leadership is no longer held.</summary>
     /// <exception cref="LeadershipLostException">The leadership is no longer held.</exception>
     public void ThrowIfLost()

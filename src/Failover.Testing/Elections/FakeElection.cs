@@ -70,7 +70,7 @@ public sealed class FakeElection : ILeaderElection
         lock (_lock)
         {
             End(VacancyCause.Resigned);
-            var leadership = new FakeLeadership(Name, Current.Term + 1, Current.Key);
+            var leadership = new FakeLeadership(this, Current.Term + 1, Current.Key);
             _leadership = leadership;
             Publish(Current with { Term = leadership.Term, Leader = new LeaderInfo(_member, 1, null, NoLabels), IsSelf = true });
             _granted.SetResult(leadership);

@@ -217,9 +217,25 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     {
         var names = SettingsOf(type).Select(property => property.Name).ToList();
         var nearest = names.MinBy(name => EditDistance.Between(name, node.Key))!;
-        var advice = FindBelow(type, node.Key) is { } deeper ? $"did you mean {deeper}?"
-            : EditDistance.Between(nearest, node.Key) <= MaxTypoDistance ? $"did you mean {nearest}?"
-            : $"the valid settings are {string.Join(", ", names)}.";
+        string advice;
+        if (FindBelow(type, node.Key) is { } deeper)
+        {
+            advice = $"did you mean {deeper}?";
+        }
+        else if (EditDistance.Between(nearest, node.Key) <= MaxTypoDistance)
+        {
+            advice = $"did you mean {nearest}?";
+        }
+        else if (type == typeof(ElectionOptions) && names.Exists(name => node.GetSection(name).Exists()))
+        {
+            var election = problems.Key(ConfigurationPath.GetParentPath(key)!);
+            advice = $"a key or a partition cannot have its own section. {GroupAdvice.NoSettingsForKeys(election)}";
+        }
+        else
+        {
+            advice = $"the valid settings are {string.Join(", ", names)}.";
+        }
+
         problems.Add(key, node.Value, $"is not a setting; {advice}");
     }
 }

@@ -13,6 +13,12 @@ internal static class ElectionOptionsRules
         foreach (var (name, election) in options.Elections)
         {
             var key = $"Elections:{name}";
+            if (NameSyntax.GroupOf(name) is { } group)
+            {
+                problems.Add(key, null, $"names one key of a group. {GroupAdvice.NoSettingsForKeys(problems.Key($"Elections:{group}"))}");
+                continue;
+            }
+
             problems.CheckName(key, name, "an election's name");
             var own = problems.Within(key);
             CheckElection(election, own);
@@ -28,17 +34,31 @@ internal static class ElectionOptionsRules
                 $"{source.Call} needs an election group. {GroupAdvice.Unknown(source.Group, registrations.Groups)}");
         }
 
+        foreach (var use in registrations.Uses.Where(use => !options.Elections.ContainsKey(use.Election)))
+        {
+            problems.Add($"Elections:{use.Election}", null, DescribeUnknown(use, options, registrations));
+        }
+    }
+
+    private static string DescribeUnknown(ElectionUse use, FailoverOptions options, FailoverRegistrations registrations)
+    {
+        var name = use.Election;
+        if (NameSyntax.GroupOf(name) is { } group)
+        {
+            return $"{use.Call} names one key of a group. Pass \"{group}\" instead, which applies to all keys.";
+        }
+
+        if (registrations.KeySources.ContainsKey(name)
+            || registrations.LeaderServices.Of(name).Any(service => service.NeedsKey)
+            || Typos.FindIntended(name, registrations.Groups) is not null)
+        {
+            return $"{use.Call} needs an election group. {GroupAdvice.Unknown(name, registrations.Groups)}";
+        }
+
         var known = options.Elections.Count == 0
             ? "none is registered"
             : $"the registered elections are {string.Join(", ", options.Elections.Keys)}";
-        foreach (var use in registrations.Uses.Where(use => !options.Elections.ContainsKey(use.Election)))
-        {
-            problems.Add(
-                $"Elections:{use.Election}",
-                null,
-                $"{use.Call} needs an election of that name; {known}. " +
-                $"Call AddElection(\"{use.Election}\"), or add it to the configuration.");
-        }
+        return $"{use.Call} needs an election of that name; {known}. Call AddElection(\"{name}\"), or add it to the configuration.";
     }
 
     private static void CheckPartitionSets(FailoverOptions options, FailoverRegistrations registrations, ConfigurationProblems problems)

@@ -33,7 +33,7 @@ internal sealed class FailoverRegistrations
     public HashSet<string> Groups { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The key sources, by group.</summary>
-    public Dictionary<string, KeySourceUse> KeySources { get; } = [];
+    public Dictionary<string, KeySourceUse> KeySources { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The names of the built-in policies, followed by the custom ones.</summary>
     public List<string> PolicyNames { get; } =

@@ -10,4 +10,9 @@ internal static class GroupAdvice
         return $"No election group '{group}' is registered.{suggestion} Registered groups: " +
             $"{(groups.Count == 0 ? "none" : string.Join(", ", groups))}. Call AddElectionGroup(\"{group}\").";
     }
+
+    /// <summary>Describes the alternatives to settings for one key.</summary>
+    /// <param name="section">The configuration section of the group.</param>
+    public static string NoSettingsForKeys(string section) =>
+        $"All keys of a group share the settings directly under {section}. For one key, an operator can run 'failover policy set'.";
 }

@@ -17,6 +17,7 @@ internal sealed class ElectionFactory(
     IMemberDriver driver,
     LeaseWatchdog watchdog,
     FailoverMetrics metrics,
+    RepeatedExceptions repeats,
     IProcessTerminator terminator,
     FailedHost host,
     ClusterFeed feed,
@@ -40,7 +41,7 @@ internal sealed class ElectionFactory(
         key);
 
     /// <summary>Creates and starts a handler's event queue.</summary>
-    public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
+    public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, repeats, timeProvider, _handlerLogger);
 
     private IEnumerable<LeaderServiceRunner> CreateRunners(string election, ElectionOptions options, ElectionKey? key)
     {
@@ -48,7 +49,7 @@ internal sealed class ElectionFactory(
         foreach (var use in registrations.LeaderServices.Of(key?.Group ?? partition?.Set ?? election))
         {
             var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
-            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, host, feed, timeProvider, _serviceLogger)
+            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, repeats, host, feed, timeProvider, _serviceLogger)
             {
                 Partition = partition,
             };

@@ -3,6 +3,7 @@ using Failover.Coordination.Members;
 using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Leases;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -231,6 +232,7 @@ internal sealed class ElectionGroups(
         if (!_latest.TryGetValue(key.Election, out var joined) || joined.Left is not null)
         {
             _latest[key.Election] = joined = new JoinedElection(this, key, registry.Add(key)) { Turn = joined?.Left ?? Task.CompletedTask };
+            joined.Election.Candidacy = joined;
             _joinedCount++;
         }
 
@@ -297,8 +299,9 @@ internal sealed class ElectionGroups(
         if (rejected is [var first, .. var others])
         {
             await WaitForLeavesAsync(group, rejected.Select(join => LeaveAsync(join.Candidacy)), cancellationToken).ConfigureAwait(false);
+            var name = ElectionNames.Display(first.Candidacy.Name);
             throw new FailoverException(
-                $"This member cannot join {first.Candidacy.Name}{(others is [] ? "" : $" and {others.Length} more")}: {first.Reason}.");
+                $"This member cannot join {name}{(others is [] ? "" : $" and {others.Length} more")}: {first.Reason}.");
         }
     }
 

@@ -61,6 +61,11 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     public ILeaderElection Only => _elections.Count switch
     {
         1 => _elections.Values.Single(),
+        _ when LeaderServiceRunner.CurrentLeadership is not null => throw new InvalidOperationException(
+            "Cannot resolve ILeaderElection without a name, because this host does not have exactly one ordinary election. For a leader " +
+            "service's own election, call leadership.GetLeaderElection(). For another one, use [FromKeyedServices] with its name."),
+        0 when _groupHandlers.Count > 0 => throw new InvalidOperationException(
+            "Cannot resolve ILeaderElection, because this host has only election groups. Use IElectionGroups.Find(group, key)."),
         0 => throw new InvalidOperationException(
             "Cannot resolve ILeaderElection because no election is registered. Call AddElection(\"name\"), " +
             "or add one to the configuration."),
@@ -112,23 +117,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
                 nameof(name));
         }
 
-        if (Find(name) is { } election)
-        {
-            return election;
-        }
-
-        if ((NameSyntax.GroupOf(name) ?? name) is var group && _groupHandlers.ContainsKey(group))
-        {
-            throw new ArgumentException(
-                $"'{name}' is not an election that this member has joined. Call IElectionGroups.JoinAsync(\"{group}\", key), " +
-                "which returns the election.",
-                nameof(name));
-        }
-
-        throw new ArgumentException(
-            $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
-            $"Call AddElection(\"{name}\"), or add it to the configuration.",
-            nameof(name));
+        return Find(name) ?? throw new ArgumentException(DescribeUnknown(name), nameof(name));
     }
 
     /// <summary>Creates an election of a group, with the group's options, leader services and handlers.</summary>
@@ -225,6 +214,26 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         }
 
         _handlerScopes.Clear();
+    }
+
+    private string DescribeUnknown(string name)
+    {
+        if (_groupHandlers.ContainsKey(name))
+        {
+            return $"'{name}' is an election group, so it needs a key. Use IElectionGroups.Find(\"{name}\", key), or for an endpoint, " +
+                $"RedirectToLeader(\"{name}\", routeParameter).";
+        }
+
+        if (NameSyntax.GroupOf(name) is not { } group)
+        {
+            return $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
+                $"Call AddElection(\"{name}\"), or add it to the configuration.";
+        }
+
+        return _groupHandlers.ContainsKey(group)
+            ? $"'{ElectionNames.Display(name)}' is not an election that this member has joined. " +
+                $"Call IElectionGroups.JoinAsync(\"{group}\", key), which returns the election."
+            : GroupAdvice.Unknown(group, _groupHandlers.Keys);
     }
 
     /// <summary>Adds a handler to an election, or to all current and future elections of a group.</summary>

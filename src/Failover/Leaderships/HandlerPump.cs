@@ -20,6 +20,7 @@ internal sealed class HandlerPump
     private readonly CancellationTokenSource _stopping = new();
     private readonly ILeadershipHandler _handler;
     private readonly FailoverMetrics _metrics;
+    private readonly RepeatedExceptions _repeats;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly Task _pump;
@@ -27,10 +28,12 @@ internal sealed class HandlerPump
     private long _callStarted;
 
     /// <summary>Starts the pump.</summary>
-    public HandlerPump(ILeadershipHandler handler, FailoverMetrics metrics, TimeProvider timeProvider, ILogger logger)
+    public HandlerPump(
+        ILeadershipHandler handler, FailoverMetrics metrics, RepeatedExceptions repeats, TimeProvider timeProvider, ILogger logger)
     {
         _handler = handler;
         _metrics = metrics;
+        _repeats = repeats;
         _timeProvider = timeProvider;
         _logger = logger;
 
@@ -102,7 +105,10 @@ internal sealed class HandlerPump
 #pragma warning restore CA1031
         {
             _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
-            _logger.HandlerFailed(LogText.Of(error), leadershipEvent.Election, HandlerName, leadershipEvent.Method);
+            if (!_repeats.TryCount(HandlerName, leadershipEvent.Election, error))
+            {
+                _logger.HandlerFailed(LogText.Of(error), leadershipEvent.Election, HandlerName, leadershipEvent.Method);
+            }
         }
 
         _calling = null;

@@ -52,6 +52,9 @@ internal sealed class HeldLeadership : Leadership
     /// <inheritdoc />
     public override CancellationToken Token => _stop.Token;
 
+    /// <summary>The application's handle on the election.</summary>
+    public ILeaderElection? Owner { get; init; }
+
     /// <summary>Whether new work may start: the leadership is held and no stop has been requested.</summary>
     public bool MayBegin => !_isStopRequested && IsHeld;
 
@@ -80,6 +83,9 @@ internal sealed class HeldLeadership : Leadership
     /// How long a process that terminates at <see cref="TerminateAt"/> may spend logging the reason: half of the remaining safety margin.
     /// </summary>
     public TimeSpan FlushTimeout { get; }
+
+    /// <inheritdoc />
+    public override ILeaderElection GetLeaderElection() => Owner ?? base.GetLeaderElection();
 
     /// <summary>
     /// Registers a callback for when the lease ends before the leadership. Runs it immediately if the lease has already ended.

@@ -11,16 +11,21 @@ namespace Failover.Leaderships;
 /// The application-facing side of an election. Turns the driver's calls into leaderships, service runs, events and streams.
 /// </summary>
 /// <remarks><see cref="_gate"/> serializes changes and is held only briefly. Application code never runs under it.</remarks>
-internal sealed class LeaderElection : ILeaderElection, IElectionObserver
+internal sealed class LeaderElection(
+    string name,
+    IReadOnlyList<LeaderServiceRunner> runners,
+    HostStart start,
+    IMemberDriver driver,
+    LeaseWatchdog watchdog,
+    TimeSpan confirmTimeout,
+    TimeProvider timeProvider,
+    ILogger logger,
+    ElectionKey? key = null) : ILeaderElection, IElectionObserver
 {
     private readonly Lock _gate = new();
-    private readonly HostStart _start;
-    private readonly IMemberDriver _driver;
-    private readonly LeaseWatchdog _watchdog;
-    private readonly TimeSpan _confirmTimeout;
-    private readonly TimeProvider _timeProvider;
-    private readonly ILogger _logger;
-    private readonly ElectionWatchers _watchers;
+    private readonly ElectionWatchers _watchers =
+        new(new ElectionSnapshot { Election = name, Key = key, Term = 0, Cause = VacancyCause.FirstElection });
+
     private readonly List<HandlerPump> _handlers = [];
     private TaskCompletionSource _began = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -30,36 +35,16 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     private bool _isStopping;
     private volatile bool _hasLeft;
 
-    public LeaderElection(
-        string name,
-        IReadOnlyList<LeaderServiceRunner> runners,
-        HostStart start,
-        IMemberDriver driver,
-        LeaseWatchdog watchdog,
-        TimeSpan confirmTimeout,
-        TimeProvider timeProvider,
-        ILogger logger,
-        ElectionKey? key = null)
-    {
-        Name = name;
-        Key = key;
-        Runners = runners;
-        _start = start;
-        _driver = driver;
-        _watchdog = watchdog;
-        _confirmTimeout = confirmTimeout;
-        _timeProvider = timeProvider;
-        _logger = logger;
-        _watchers = new(new ElectionSnapshot { Election = name, Key = key, Term = 0, Cause = VacancyCause.FirstElection });
-    }
-
     /// <inheritdoc />
-    public string Name { get; }
+    public string Name { get; } = name;
 
     /// <summary>The group and the key, or null if the election belongs to no group.</summary>
-    public ElectionKey? Key { get; }
+    public ElectionKey? Key { get; } = key;
 
-    public IReadOnlyList<LeaderServiceRunner> Runners { get; }
+    /// <summary>The application's handle, if the election belongs to a group. Set before the election is joined.</summary>
+    public ILeaderElection? Candidacy { get; set; }
+
+    public IReadOnlyList<LeaderServiceRunner> Runners { get; } = runners;
 
     /// <inheritdoc />
     public ElectionSnapshot Current => _watchers.Current;
@@ -90,7 +75,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
                 throw new FailoverException($"This member has left election '{Name}', so it cannot become its leader.");
             }
 
-            _start.ThrowIfBlockingStartup($"the leadership of election '{Name}'", cancellationToken);
+            start.ThrowIfBlockingStartup($"the leadership of election '{Name}'", cancellationToken);
             await began.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
@@ -101,7 +86,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         await foreach (var snapshot in _watchers.WatchAsync(cancellationToken).ConfigureAwait(false))
         {
             yield return snapshot;
-            _start.ThrowIfBlockingStartup($"changes of election '{Name}'", cancellationToken);
+            start.ThrowIfBlockingStartup($"changes of election '{Name}'", cancellationToken);
         }
     }
 
@@ -115,7 +100,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
 
         var leadership = Held ?? throw new LeadershipLostException(Name, Current.Term);
-        _driver.Resign(Name, leadership.Term, VacancyCause.Resigned, reason);
+        driver.Resign(Name, leadership.Term, VacancyCause.Resigned, reason);
 
         // A leader service that waited for its own end would deadlock.
         await (LeaderServiceRunner.CurrentLeadership == leadership ? leadership.StopRequested : leadership.Ended).WaitAsync(
@@ -123,7 +108,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     }
 
     /// <inheritdoc />
-    public void ReportPosition(long position) => _driver.ReportPosition(Name, position);
+    public void ReportPosition(long position) => driver.ReportPosition(Name, position);
 
     /// <inheritdoc />
     public async Task<ElectionSnapshot> HandOverAsync(string? target = null, CancellationToken cancellationToken = default)
@@ -136,7 +121,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         using var activity = FailoverActivity.Start("hand_over", Name, Current.Term);
         try
         {
-            var handOver = _driver.HandOverAsync(Name, target, cancellationToken);
+            var handOver = driver.HandOverAsync(Name, target, cancellationToken);
             return Held is { } leadership && LeaderServiceRunner.CurrentLeadership == leadership
                 ? await HandOverOwnAsync(leadership, handOver).ConfigureAwait(false)
                 : await handOver.ConfigureAwait(false);
@@ -157,15 +142,15 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         bool isConfirmed;
         try
         {
-            isConfirmed = await _driver.ConfirmAsync(Name, leadership.Term, ending.Token)
-                .WaitAsync(_confirmTimeout, _timeProvider, cancellationToken).ConfigureAwait(false);
+            isConfirmed = await driver.ConfirmAsync(Name, leadership.Term, ending.Token)
+                .WaitAsync(confirmTimeout, timeProvider, cancellationToken).ConfigureAwait(false);
         }
         catch (TimeoutException error)
         {
             activity.Fail(error);
             throw new FailoverException(
                 $"Election '{Name}': no quorum confirmed the leadership in term {leadership.Term} " +
-                $"within {_confirmTimeout.TotalSeconds:0.###} s.",
+                $"within {confirmTimeout.TotalSeconds:0.###} s.",
                 error);
         }
         finally
@@ -209,7 +194,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             }
 
             End(_leadership, $"term {term} began");
-            var leadership = new HeldLeadership(Name, term, lease, _watchdog, Key);
+            var leadership = new HeldLeadership(Name, term, lease, watchdog, Key) { Owner = Candidacy ?? this };
             if (_isStopping)
             {
                 leadership.RequestStop();
@@ -338,7 +323,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 
     private async Task ReleaseAsync(long term, HeldLeadership? leadership, string reason)
     {
-        _logger.ReleaseRequested(Name, term, LogText.Of(reason));
+        logger.ReleaseRequested(Name, term, LogText.Of(reason));
         if (leadership is not null)
         {
             await leadership.ServicesEnded.ConfigureAwait(false);
@@ -348,7 +333,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             EndFromOutside(leadership, reason);
         }
 
-        _logger.Released(Name, term);
+        logger.Released(Name, term);
         Failpoints.Reach(Failpoint.Releasing);
         ReportReleased(term, leadership);
     }
@@ -367,7 +352,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     {
         if (Held is not { } held || held.Term != term || held == leadership)
         {
-            _driver.ReportReleased(Name, term);
+            driver.ReportReleased(Name, term);
         }
     }
 
@@ -388,7 +373,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     }
 
     private void ResignForShutdown(HeldLeadership leadership) =>
-        _driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, "the host is stopping");
+        driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, "the host is stopping");
 
     private void Notify(LeadershipEvent leadershipEvent)
     {

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Leaderships;
 
-/// <summary>Log events of leader services: event ids 1200 to 1299.</summary>
+/// <summary>Log events of leader services: event ids 1200 to 1299, and 1450 to 1459.</summary>
 internal static partial class LeaderServiceLog
 {
     [LoggerMessage(1200, LogLevel.Debug, "Election {Election}: leader service {Service} starts in term {Term}.")]
@@ -52,4 +52,17 @@ internal static partial class LeaderServiceLog
     [LoggerMessage(1211, LogLevel.Error,
         "{Call}: {Service} will fail whenever this member leads, because no service of type {Missing} is registered. Register one.")]
     public static partial void ServiceLacksDependency(this ILogger logger, string call, string service, string missing);
+
+    [LoggerMessage(1450, LogLevel.Warning,
+        "{Call}: {Service} injects ILeaderElection without a name, which is not the election that it runs in. For its own election, " +
+        "call leadership.GetLeaderElection(). For another one, inject [FromKeyedServices(\"{Other}\")] ILeaderElection.")]
+    public static partial void ServiceInjectsOtherElection(this ILogger logger, string call, string service, string other);
+
+    [LoggerMessage(1451, LogLevel.Error,
+        "{Source} threw the same {ExceptionType} as in election {Election} in other elections ({Count}): {Elections}.")]
+    public static partial void ExceptionsCounted(
+        this ILogger logger, string source, string exceptionType, string election, int count, string elections);
+
+    [LoggerMessage(1452, LogLevel.Debug, "Election {Election}: {Source} threw an exception that was just logged for another election.")]
+    public static partial void ExceptionRepeated(this ILogger logger, Exception error, string election, string source);
 }

@@ -18,6 +18,7 @@ internal sealed class LeaderServiceRunner(
     IServiceScopeFactory scopes,
     IMemberDriver driver,
     StuckServiceGuard stuckServices,
+    RepeatedExceptions repeats,
     FailedHost host,
     ClusterFeed feed,
     TimeProvider timeProvider,
@@ -26,7 +27,6 @@ internal sealed class LeaderServiceRunner(
     /// <summary>A service that returns sooner than this probably did not await its work.</summary>
     private static readonly TimeSpan MinRunTime = TimeSpan.FromMilliseconds(100);
 
-    private static readonly AsyncLocal<HeldLeadership?> RunningIn = new();
     private static readonly DedicatedThreads StartThreads = new("Failover leader service");
 
     private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
@@ -41,7 +41,7 @@ internal sealed class LeaderServiceRunner(
     public Task Idle { get; private set; } = Task.CompletedTask;
 
     /// <summary>The leadership of the leader service in the current async flow, or null outside a leader service.</summary>
-    public static HeldLeadership? CurrentLeadership => RunningIn.Value;
+    public static HeldLeadership? CurrentLeadership => ServiceRun.Current?.Leadership;
 
     /// <summary>Starts the service as soon as its previous run has ended. Not thread-safe.</summary>
     /// <returns>A task that completes when the service has ended in this leadership, or will not start in it. Never faults.</returns>
@@ -106,13 +106,22 @@ internal sealed class LeaderServiceRunner(
     /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
     private async Task<bool> HandleFailureAsync(Exception error, int consecutiveFailures, HeldLeadership leadership)
     {
-        logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        var isRepeat = repeats.TryCount(use.Job.Name, leadership.Election, error);
+        if (!isRepeat)
+        {
+            logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        }
+
         var failure = $"{use.Job.Name} failed: {error.GetType().Name}: {error.Message}";
         switch (options.ServiceFailureAction)
         {
             case ServiceFailureAction.Restart:
                 var delay = _restartDelay.After(consecutiveFailures);
-                logger.ServiceRestarting(leadership.Election, use.Job.Name, delay.TotalSeconds);
+                if (!isRepeat)
+                {
+                    logger.ServiceRestarting(leadership.Election, use.Job.Name, delay.TotalSeconds);
+                }
+
                 await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return true;
             case ServiceFailureAction.StopHost when host.CanStop:
@@ -163,7 +172,11 @@ internal sealed class LeaderServiceRunner(
         }
         else if (!leadership.MayBegin)
         {
-            logger.ServiceFailedWhileStopping(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
+            if (!repeats.TryCount(use.Job.Name, leadership.Election, error))
+            {
+                logger.ServiceFailedWhileStopping(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
+            }
+
             return null;
         }
 
@@ -180,17 +193,15 @@ internal sealed class LeaderServiceRunner(
             return null;
         }
 
-        RunningIn.Value = leadership;
+        var run = new ServiceRun(leadership, Partition);
+        ServiceRun.Current = run;
         Exception? failure = null;
         var scope = scopes.CreateAsyncScope();
 #pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
         try
         {
-            if (Partition is not null || leadership.Key is not null)
-            {
-                scope.ServiceProvider.GetRequiredService<ElectionScope>().Set(Partition, leadership.Key);
-            }
-
+            using var logScope = logger.BeginScope(run);
+            scope.ServiceProvider.GetRequiredService<ElectionScope>().Run = run;
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
             await service.ExecuteAsync(leadership, leadership.Token).ConfigureAwait(false);
         }
@@ -209,7 +220,10 @@ internal sealed class LeaderServiceRunner(
         }
         catch (Exception error)
         {
-            logger.ServiceDisposalFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
+            if (!repeats.TryCount(use.Job.Name, leadership.Election, error))
+            {
+                logger.ServiceDisposalFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
+            }
         }
 #pragma warning restore CA1031
 

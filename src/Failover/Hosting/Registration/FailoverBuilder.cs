@@ -38,7 +38,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         string election)
         where TService : LeaderService
     {
-        Add(Registrations.LeaderServices, DescribeLeaderService(typeof(TService), election));
+        AddLeaderService(DescribeLeaderService(typeof(TService), election));
         Services.TryAddScoped<TService>();
         _keys.Add(election);
         return this;
@@ -48,7 +48,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     public void AddElectionGroup(string name, Action<ElectionOptions>? configure)
     {
         Registrations.AddElection(name, configure, isGroup: true);
-        Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetKey());
+        AddElectionKey();
     }
 
     /// <summary>See <see cref="FailoverBuilderExtensions.UseKeys"/>.</summary>
@@ -82,7 +82,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         }
 
         var use = new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true };
-        Add(Registrations.LeaderServices, use);
+        AddLeaderService(use);
         Registrations.PartitionSets.TryAdd(set.Name, set);
         Registrations.AddElection(set.Name, configure);
         Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetPartition());
@@ -153,6 +153,19 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         AddHostedService<AuditPump>();
         return this;
     }
+
+    private void AddLeaderService(ElectionUse use)
+    {
+        Add(Registrations.LeaderServices, use);
+        Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetLeadership());
+        if (use.NeedsKey)
+        {
+            // If AddElectionGroup was forgotten, the container's validation would otherwise fail before ours can name the cause.
+            AddElectionKey();
+        }
+    }
+
+    private void AddElectionKey() => Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetKey());
 
     private void AddHostedService<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>()
         where TService : class, IHostedService

@@ -17,8 +17,8 @@ public static class FailoverBuilderExtensions
     /// <remarks>
     /// Use this method instead of <c>AddHostedService</c>, which runs the service on every member. A host with both registrations fails to
     /// start. All <see cref="IHostedLifecycleService"/> methods are called, in the same order as in a host. A service that fences its
-    /// writes should get its leadership from <see cref="ILeaderElection.WaitForLeadershipAsync"/> once, when it starts. Do not use the term
-    /// of <see cref="ILeaderElection.Current"/> as a fencing token, because it may already belong to the next leader.
+    /// writes should take its <see cref="Leadership"/> as a constructor parameter. Do not use the term of
+    /// <see cref="ILeaderElection.Current"/> as a fencing token, because it may already belong to the next leader.
     /// </remarks>
     /// <typeparam name="TService">The type of the hosted service.</typeparam>
     /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>

@@ -159,7 +159,9 @@ internal static class FailoverServices
         services.AddSingleton(new HostOwner());
         services.AddSingleton(provider => new HostStart(
             provider.GetRequiredService<HostOwner>(), Clock(provider), Logger(provider, LogCategories.HostStart)));
+        services.AddSingleton<RootServices>();
         services.AddScoped<ElectionScope>();
+        services.AddSingleton<RepeatedExceptions>();
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
         services.AddSingleton<ElectionGroups>();

@@ -40,6 +40,7 @@ internal sealed class RegistrationCheck(
             }
         }
 
+        WarnOfUnnamedElections();
         foreach (var unused in FindUnusedLeaderServices())
         {
             _logger.LeaderServiceUnused(unused.Name);
@@ -68,6 +69,44 @@ internal sealed class RegistrationCheck(
     public static string RunsEverywhere(ElectionUse use, Type everywhere) =>
         $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was also called and runs it on " +
         $"every member. Remove that call, or whatever else registers {everywhere.Name} as an IHostedService.";
+
+    /// <summary>A service of a group or a partition set would receive the host's only ordinary election, and might resign it.</summary>
+    private void WarnOfUnnamedElections()
+    {
+        // A scoped or transient registration is the application's, and may well return the service's own election.
+        if (FindRegistration(typeof(ILeaderElection)) is not { Lifetime: ServiceLifetime.Singleton })
+        {
+            return;
+        }
+
+        var (groups, sets) = (builder.Registrations.Groups, builder.Registrations.PartitionSets);
+        foreach (var use in builder.Registrations.LeaderServices)
+        {
+            var hasManyElections = groups.Contains(use.Election) || sets.GetValueOrDefault(use.Election) is { Count: > 1 };
+            if (hasManyElections && InjectsUnnamedElection(use.Job, []))
+            {
+                var other = options.Value.Elections.Keys.FirstOrDefault(name => !groups.Contains(name) && !sets.ContainsKey(name));
+                _logger.ServiceInjectsOtherElection(use.Call, use.Job.Name, other ?? "NAME");
+            }
+        }
+    }
+
+    /// <summary>Includes the dependencies that are created for the service. A singleton cannot expect a service's election.</summary>
+    private bool InjectsUnnamedElection(Type service, HashSet<Type> seen)
+    {
+        if (!seen.Add(service) || FindRegistration(service) is not { Lifetime: not ServiceLifetime.Singleton } registration)
+        {
+            return false;
+        }
+
+        var constructors = registration.ImplementationType?.GetConstructors() ?? [];
+        return constructors.SelectMany(constructor => constructor.GetParameters())
+            .Where(parameter => !IsKeyed(parameter))
+            .Any(parameter => parameter.ParameterType == typeof(ILeaderElection) || InjectsUnnamedElection(parameter.ParameterType, seen));
+    }
+
+    private ServiceDescriptor? FindRegistration(Type service) =>
+        builder.Services.LastOrDefault(candidate => candidate.ServiceType == service && !candidate.IsKeyedService);
 
     private void WarnIfRegistered(Type contract, string call)
     {
@@ -110,7 +149,7 @@ internal sealed class RegistrationCheck(
             return null;
         }
 
-        var registration = builder.Services.LastOrDefault(candidate => candidate.ServiceType == service && !candidate.IsKeyedService);
+        var registration = FindRegistration(service);
         if (registration?.ImplementationType is not { } type)
         {
             return registration is null && !container.IsService(service) ? service : null;

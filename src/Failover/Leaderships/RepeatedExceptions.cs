@@ -1,0 +1,107 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Shared;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// Counts the exceptions that repeat a recent one of another election, as when a database fails under hundreds of keys. Thread-safe.
+/// </summary>
+internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider, ILoggerFactory loggers)
+    : IDisposable
+{
+    /// <summary>How long after the first exception of a kind the others are counted.</summary>
+    public static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
+    private readonly Lock _gate = new();
+    private readonly Dictionary<Kind, Repeats> _open = [];
+
+    /// <summary>Counts the exception if it is a repeat. Otherwise returns false, and the caller logs it in full.</summary>
+    /// <param name="source">The name of the application's class that threw.</param>
+    /// <param name="election">The election for which it was called.</param>
+    /// <param name="error">The exception.</param>
+    public bool TryCount(string source, string election, Exception error)
+    {
+        var cause = error.GetBaseException();
+        var kind = new Kind(source, error.GetType(), cause.GetType(), cause.StackTrace?.Split('\n', 2)[0]);
+        lock (_gate)
+        {
+            if (!_open.TryGetValue(kind, out var repeats))
+            {
+                _open[kind] = new Repeats(election, timeProvider.CreateTimer(_ => Close(kind), null, Window, Timeout.InfiniteTimeSpan));
+                return false;
+            }
+
+            if (election == repeats.First)
+            {
+                return false;
+            }
+
+            repeats.Others.Add(election);
+        }
+
+        if (_logger.IsEnabled(LogLevel.Debug))
+        {
+            var printable = LogText.Of(error);
+            _logger.ExceptionRepeated(printable, election, source);
+        }
+
+        return true;
+    }
+
+    /// <summary>Logs the counts that are still open.</summary>
+    public void Dispose()
+    {
+        Kind[] kinds;
+        lock (_gate)
+        {
+            kinds = [.. _open.Keys];
+        }
+
+        foreach (var kind in kinds)
+        {
+            Close(kind);
+        }
+    }
+
+    private void Close(Kind kind)
+    {
+        Repeats? repeats;
+        lock (_gate)
+        {
+            if (!_open.Remove(kind, out repeats))
+            {
+                return;
+            }
+        }
+
+        repeats.Timer.Dispose();
+        if (repeats.Others.Count == 0)
+        {
+            return;
+        }
+
+        try
+        {
+            var names = NameList.Of([.. repeats.Others.Select(ElectionNames.Display)]);
+            _logger.ExceptionsCounted(kind.Source, kind.Type.Name, ElectionNames.Display(repeats.First), repeats.Others.Count, names);
+        }
+#pragma warning disable CA1031 // On a timer, a log provider's exception would end the process, and it cannot be logged.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+        }
+    }
+
+    /// <summary>Excludes the message, which often names the key.</summary>
+    private sealed record Kind(string Source, Type Type, Type Cause, string? ThrownAt);
+
+    private sealed record Repeats(string First, ITimer Timer)
+    {
+        public SortedSet<string> Others { get; } = new(StringComparer.Ordinal);
+    }
+}

@@ -1,0 +1,41 @@
+using System.Collections;
+using System.Globalization;
+using Failover.Shared;
+
+namespace Failover.Leaderships;
+
+/// <summary>Identifies one run of a leader service. Its entries are the properties of that run's logging scope.</summary>
+internal sealed class ServiceRun(HeldLeadership leadership, PartitionInfo? partition) : IEnumerable<KeyValuePair<string, object?>>
+{
+    private static readonly AsyncLocal<ServiceRun?> Ambient = new();
+
+    /// <summary>The run of the current async flow, or null outside a leader service.</summary>
+    public static ServiceRun? Current
+    {
+        get => Ambient.Value;
+        set => Ambient.Value = value;
+    }
+
+    public HeldLeadership Leadership => leadership;
+
+    /// <summary>The partition, or null if the election belongs to no partition set.</summary>
+    public PartitionInfo? Partition => partition;
+
+    /// <inheritdoc />
+    public IEnumerator<KeyValuePair<string, object?>> GetEnumerator()
+    {
+        yield return new("Election", leadership.Election);
+        if (leadership.Key is { Key: var key })
+        {
+            yield return new("ElectionKey", PlainText.IsPlain(key) ? key : SafeText.Of(key));
+        }
+
+        yield return new("Term", leadership.Term);
+    }
+
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    /// <summary>The text of the logging scope, in the form that ASP.NET Core's scopes have.</summary>
+    public override string ToString() =>
+        string.Join(' ', this.Select(property => string.Create(CultureInfo.InvariantCulture, $"{property.Key}:{property.Value}")));
+}
