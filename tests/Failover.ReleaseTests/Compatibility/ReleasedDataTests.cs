@@ -19,6 +19,7 @@ public sealed class ReleasedDataTests
     [InlineData("f416d8c", "n1", "n2", "n4")]
     [InlineData("f416d8c-recovered", "n1")]
     [InlineData("cd2497b4", "n1", "n2", "n3")]
+    [InlineData("bb6132b2", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -58,6 +59,27 @@ public sealed class ReleasedDataTests
             () => partitions.All(before => cluster["n1"].Operations().Status.Elections.Any(
                 now => now.Name == before.Name && now.Term > before.Term && now.Leader is { Member: not "n2" })),
             () => "not every partition has a new leader that is not drained");
+    }
+
+    [Fact]
+    public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4()
+    {
+        await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
+        var stored = await ExtractAsync(cluster, "bb6132b2");
+        string[] keys = ["acme", "Acme", "Ann@x.org", new string('k', 200)];
+
+        await cluster.StartAsync();
+        await Task.WhenAll(cluster.Running.Select(member => member.Groups.SetAsync("tenant", [.. keys, "gone"], Token)));
+
+        foreach (var name in keys.Select(key => new ElectionKey("tenant", key).Election))
+        {
+            await cluster.WaitForLeaderAsync(name, afterTerm: stored.Elections.Single(election => election.Name == name).Term);
+        }
+
+        Assert.DoesNotContain(stored.Elections, election => election.Name == "tenant~gone");
+        var operations = (await cluster.WaitForLeaderAsync("tenant~gone")).Operations();
+        Assert.Equal(5, operations.FindElection("tenant~gone")?.History[0].Term);
+        Assert.Equal("unpaid", operations.FindElection("tenant~paused")?.Pause?.By.Reason);
     }
 
     /// <summary>Returns the status at the time when the archive was written.</summary>

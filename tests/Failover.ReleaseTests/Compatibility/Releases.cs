@@ -9,10 +9,13 @@ internal static class Releases
     /// <summary>The first release that can form a cluster with later ones.</summary>
     public const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
 
-    /// <summary>Release 1.0, the first with data format 3. It is the baseline of package validation.</summary>
-    public const string Latest = "cd2497b4cd0fc20fae328bff43daa93fb879e416";
-    public const string LatestVersion = "1.0.0";
+    /// <summary>Release 1.0, the first with data format 3.</summary>
+    public const string Fourth = "cd2497b4cd0fc20fae328bff43daa93fb879e416";
 
     /// <summary>The preview of release 1.1, the first build with data format 4.</summary>
     public const string Preview = "b26b3ee5d5ca1364e4dda1049b990d7a5df2f1b3";
+
+    /// <summary>Release 1.1, the first with data format 4. It is the baseline of package validation.</summary>
+    public const string Latest = "bb6132b259270dec8bf2c1ca9b3e1cc1a1e704bb";
+    public const string LatestVersion = "1.1.0";
 }

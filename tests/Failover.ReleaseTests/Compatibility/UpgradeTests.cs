@@ -56,11 +56,12 @@ public sealed class UpgradeTests
 
     [OptInTheory(OptIn.Packages)]
     [InlineData(Third, false)]
-    [InlineData(Latest, true)]
-    public Task So_are_those_of_an_earlier_release_or_in_data_format_3(string release, bool usesFormat3) => RollAsync(release, usesFormat3);
+    [InlineData(Fourth, true)]
+    public Task Members_of_an_older_release_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
+        RollAsync(release, usesFormat3);
 
     [MoreFact]
-    public Task So_are_those_of_the_preview() => RollAsync(Preview, usesFormat3: true);
+    public Task Members_of_the_preview_are_upgraded_and_downgraded_one_by_one() => RollAsync(Preview, usesFormat3: true);
 
     [Fact]
     public Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards() => ChangeVotersAsync(Latest);
@@ -95,9 +96,9 @@ public sealed class UpgradeTests
     }
 
     [OptInFact(OptIn.Packages)]
-    public async Task A_join_waits_for_the_rolling_upgrade_and_then_excludes_the_latest_release()
+    public async Task A_join_waits_for_the_rolling_upgrade_and_then_excludes_a_release_without_groups()
     {
-        var released = await ReleasedBuilds.BuildMemberAsync(Latest);
+        var released = await ReleasedBuilds.BuildMemberAsync(Fourth);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)
         {
@@ -227,7 +228,7 @@ public sealed class UpgradeTests
         await cluster.SendAsync(member, "load 10");
     }
 
-    private static void AssertOneLeader(IEnumerable<HeldTime> times)
+    internal static void AssertOneLeader(IEnumerable<HeldTime> times)
     {
         foreach (var election in times.GroupBy(time => time.Election))
         {
@@ -242,7 +243,7 @@ public sealed class UpgradeTests
         }
     }
 
-    private static void AssertSameTrail(IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>> trails)
+    internal static void AssertSameTrail(IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>> trails)
     {
         var hashes = new Dictionary<long, string>();
         foreach (var (member, trail) in trails)

@@ -5,8 +5,9 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.CompatibilityTests.Member;
 
 /// <summary>
-/// Executes one line of standard input at a time, then prints <c>done</c> and the line: <c>lead orders</c>, <c>load 100</c>, or
-/// <c>execute</c> followed by an operator command as JSON. The process exits at the end of its input.
+/// Executes one line of standard input at a time, then prints <c>done</c> and the line: <c>lead orders</c>, <c>load 100</c>,
+/// <c>drain n1</c>, <c>expect</c> followed by the names of all elections of groups, or <c>execute</c> followed by an operator command as
+/// JSON. The process exits at the end of its input.
 /// </summary>
 internal sealed class CommandReader(IFailoverOperations operations, IFailoverCluster cluster, IHostApplicationLifetime lifetime)
     : BackgroundService
@@ -23,6 +24,10 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
             {
                 ["lead", var election] => LeadAsync(election, stoppingToken),
                 ["load", var entries] => LoadAsync(int.Parse(entries, null), stoppingToken),
+                ["expect", var names] => ExpectAsync(names.Split(' '), stoppingToken),
+#if HAS_APPROVED_DRAINS
+                ["drain", var member] => DrainAsync(member, stoppingToken),
+#endif
 
                 // As JSON, because the oldest release lacks the types of the newer commands.
                 ["execute", var json] => RepeatUntilDoneAsync(JsonSerializer.Deserialize<OperatorCommand>(json)!, stoppingToken),
@@ -63,6 +68,41 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
             }
         }
     }
+
+    /// <summary>Waits until the groups have exactly these elections, each with a leader and with every member as a candidate.</summary>
+    private async Task ExpectAsync(string[] names, CancellationToken stoppingToken)
+    {
+        while (true)
+        {
+            var status = operations.Status;
+            var elections = status.Elections.Where(election => election.Name.Contains('~', StringComparison.Ordinal)).ToArray();
+            if (names.ToHashSet().SetEquals(elections.Select(election => election.Name))
+                && elections.All(election => election.Leader is not null && election.Candidates.Count == status.Members.Count))
+            {
+                return;
+            }
+
+            await Task.Delay(Pause, TimeProvider.System, stoppingToken);
+        }
+    }
+
+#if HAS_APPROVED_DRAINS
+    /// <summary>Repeats an approved drain until it has succeeded and the member leads nothing.</summary>
+    private async Task DrainAsync(string member, CancellationToken stoppingToken)
+    {
+        while (await operations.DrainAsync(new OperatorCommand.DrainMember(member, By()), approve: true, stoppingToken) is
+        { Outcome: not OperatorOutcome.Done } rejection)
+        {
+            Console.WriteLine($"rejected: {rejection.Message}");
+            await Task.Delay(RejectionPause, TimeProvider.System, stoppingToken);
+        }
+
+        while (operations.Status.Elections.Any(election => election.Leader?.Member == member))
+        {
+            await Task.Delay(Pause, TimeProvider.System, stoppingToken);
+        }
+    }
+#endif
 
     /// <summary>Appends the given number of entries to the log.</summary>
     private async Task LoadAsync(int entries, CancellationToken stoppingToken)

@@ -26,7 +26,7 @@ if (builder.Configuration["ExtraElection"] is { } extra)
 
 builder.Services.AddHostedService<CommandReader>();
 #if HAS_GROUPS
-Failover.FailoverBuilderExtensions.AddElectionGroup(failover, "tenant");
+TenantFile.Register(failover, builder.Configuration["TenantFile"]);
 #endif
 var host = builder.Build();
 #if HAS_GROUPS
