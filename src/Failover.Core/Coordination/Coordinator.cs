@@ -374,7 +374,7 @@ internal sealed class Coordinator
 
             var planned = plan.Count;
             term.Deadlines.Visit(plan, election.Name);
-            if (GroupRules.IsObsolete(plan.State.Elections[election.Name]))
+            if (GroupCandidacies.MayRetire(plan.State.Elections[election.Name]))
             {
                 plan.Add(new Command.Retire(election.Name));
             }

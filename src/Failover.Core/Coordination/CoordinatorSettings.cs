@@ -35,9 +35,15 @@ internal sealed record CoordinatorSettings
 
     /// <summary>
     /// How long a partition set waits for its members when it is new, or after the whole cluster has restarted. Also replaces
-    /// <see cref="FirstLeaderWait"/> for many elections that need approval.
+    /// <see cref="FirstLeaderWait"/> for many elections that need approval, and for the declared keys of such a group.
     /// </summary>
     public TimeSpan FirstPartitionWait { get; init; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>
+    /// How long a group's complete key source must lack a key before its member retires the orphan. It is the delay of this coordinator's
+    /// alerts, which non-voting members are not configured with.
+    /// </summary>
+    public TimeSpan OrphanDelay { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a new coordinator waits for open sessions to reconnect before it promotes.</summary>
     public TimeSpan SettleTime { get; init; } = TimeSpan.FromMilliseconds(200);

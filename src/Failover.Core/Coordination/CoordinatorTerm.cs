@@ -19,7 +19,7 @@ internal sealed class CoordinatorTerm
         ReadIndex = new ReadIndexRound(context, Admission);
         Names = new NameIndex(context);
         Rejections = new RegistrationRejections(context);
-        Reports = new MemberReports(context, Names, Rejections);
+        Reports = new MemberReports(context, Names, Rejections, Timers);
         Groups = new GroupCandidacies(context, Reports, Rejections, Candidates);
         Balancer = new Balancer(context, Candidates);
         Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);

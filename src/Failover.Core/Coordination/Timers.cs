@@ -47,6 +47,10 @@ internal sealed class Timers(TermContext context)
     public TimeSpan DurationOf(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) ? timer.End - timer.Since : default;
 
+    /// <summary>Whether the timer exists and has not elapsed.</summary>
+    public bool IsRunning(TimerKey key) =>
+        _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) && context.Now < timer.End;
+
     /// <summary>Whether the timer exists and has elapsed.</summary>
     public bool HasElapsed(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) && context.Now >= timer.End;

@@ -38,8 +38,8 @@ internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<s
     /// Whether the policy must not follow the settings until an unplanned vacancy is filled. The failure itself may have removed the last
     /// member with stricter settings. Policies cannot be ordered in general, but none is weaker than the automatic one.
     /// </summary>
-    public static bool AwaitsLeader(ElectionState election) => ApprovalRules.MayRequireApproval(election.Policy)
-        && election is { IsVacant: true, Cause: not (VacancyCause.FirstElection or VacancyCause.HandedOver or VacancyCause.Goodbye) };
+    public static bool AwaitsLeader(ElectionState election) =>
+        ApprovalRules.MayRequireApproval(election.Policy) && (election.HasUnplannedVacancy || GroupRules.AwaitsOperator(election));
 
     /// <summary>False if an earlier process registered the candidate and the member now runs without this election.</summary>
     private static bool IsCurrent(ClusterState state, Candidate candidate) =>

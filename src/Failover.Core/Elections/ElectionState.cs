@@ -70,6 +70,10 @@ internal sealed record ElectionState
 
     public bool IsVacant => Leader is null;
 
+    /// <summary>Whether the election is vacant because its last leader failed, resigned or was removed.</summary>
+    public bool HasUnplannedVacancy =>
+        IsVacant && Cause is not (VacancyCause.FirstElection or VacancyCause.HandedOver or VacancyCause.Goodbye);
+
     /// <summary>The latest leadership, which may still be active; null before the first.</summary>
     public TermRecord? Last => History.Length > 0 ? History[^1] : null;
 }

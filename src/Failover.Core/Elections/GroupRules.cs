@@ -37,8 +37,28 @@ internal static class GroupRules
         NameSyntax.GroupOf(election) is not null
         && state.Elections.GetValueOrDefault(election)?.Candidates.ContainsKey(member) == true;
 
+    /// <summary>Whether no running member has joined a group's election, although its last candidate is not known to have left.</summary>
+    public static bool IsUnclaimed(ClusterState state, string election) =>
+        state.Elections.GetValueOrDefault(election) is { IsAbandoned: false } found && HasNoRunningCandidate(state, found);
+
+    /// <summary>Whether the election belongs to a group, and none of its candidates has a session.</summary>
+    public static bool HasNoRunningCandidate(ClusterState state, ElectionState election) =>
+        NameSyntax.GroupOf(election.Name) is not null && !election.Candidates.Values.Any(state.IsLive);
+
     /// <summary>
-    /// Whether the election disappears now. An operator's pause or policy keeps it, because it must still apply if the key returns.
+    /// Whether a group's election has a rejection, or a request that followed a failure. The coordinator neither retires it nor changes its
+    /// policy, or a member could bypass the operator by leaving and joining. <see cref="Retire"/> cannot check this, because earlier
+    /// releases apply the same log.
+    /// </summary>
+    public static bool AwaitsOperator(ElectionState election) =>
+        (!election.PassedOver.IsEmpty || (election.Request is not null && election.HasUnplannedVacancy))
+        && NameSyntax.GroupOf(election.Name) is not null;
+
+    /// <summary>Whether closing the request would pass over no candidate, and so leave no trace of <see cref="AwaitsOperator"/>.</summary>
+    public static bool MustKeepRequest(ElectionState election) => election.Request is { Candidate: null } && AwaitsOperator(election);
+
+    /// <summary>
+    /// Whether the election may disappear. An operator's pause or policy keeps it, because it must still apply if the key returns.
     /// </summary>
     public static bool IsObsolete(ElectionState election) =>
         election is { IsAbandoned: true, IsVacant: true, Pause: null, IsPolicySetByOperator: false };

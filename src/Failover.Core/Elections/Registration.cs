@@ -16,4 +16,8 @@ internal sealed record Registration(
     /// <summary>How long the member may take to release, or null if every handover waits that long. Not part of the state.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? StopTimeoutMs { get; init; }
+
+    /// <summary>Whether the key is part of a declared list, which other members are probably about to join. Not in the log.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDeclared { get; init; }
 }

@@ -30,6 +30,14 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
     private static (string What, string? NextStep) FindObstacle(ClusterState state, ElectionState election)
     {
+        if (GroupRules.HasNoRunningCandidate(state, election) && NeedsRemoval(election))
+        {
+            var kept = GroupRules.AwaitsOperator(election) ? ", and it is kept until an operator approves a leader or removes it" : "";
+            return (
+                $"no running member has joined it{List(state, election, election.Candidates.Keys)}{kept}",
+                $"{RemovalRules.Verb} {election.Name} --reason TEXT");
+        }
+
         if (election.Request is { } request)
         {
             return ($"request {request.Number} is awaiting approval", $"approve {election.Name}");
@@ -56,6 +64,10 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);
     }
+
+    /// <summary>A paused election may disappear when it is resumed, and one that was left is about to.</summary>
+    private static bool NeedsRemoval(ElectionState election) =>
+        GroupRules.AwaitsOperator(election) || (election.Pause is null && !GroupRules.IsObsolete(election));
 
     /// <summary>Names the members that share a reason together, and does not repeat the reason of the vacancy.</summary>
     private static string List(ClusterState state, ElectionState election, IEnumerable<string> members)

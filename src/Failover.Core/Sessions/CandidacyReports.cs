@@ -3,90 +3,121 @@ using Failover.Shared;
 
 namespace Failover.Sessions;
 
-/// <summary>
-/// Holds this member's registrations, and sends them and its positions to the coordinator. Changed positions are sent with the next
-/// renewal, so frequent reports add no traffic.
-/// </summary>
+/// <summary>Sends registrations and leaves until the cluster has the candidacies that the application wants.</summary>
 /// <remarks>
 /// Joins and leaves have no acknowledgement, because a proposal that the coordinator gave up on may still be committed after a later
 /// message. Instead, the member verifies the applied state after each message, and whenever that state moves away from what the application
 /// wants. It does so once a later renewal is confirmed: until then, the coordinator's state may be older than this member's.
 /// </remarks>
-internal sealed class CandidacyReports(
-    MemberSettings settings, CoordinatorChannel channel, RenewalTracker renewals, Action<SessionOutput> output)
+internal sealed class CandidacyReports
 {
-    private const int ItemsPerMessage = 250;
-
-    private readonly SortedDictionary<string, Registration> _registrations =
-        new(settings.Registrations.ToDictionary(registration => registration.Election), StringComparer.Ordinal);
-
-    private readonly Dictionary<string, PartitionSet> _sets =
-        settings.PartitionSets.ToDictionary(set => set.Settings.Election, set => set.ToSet());
-
-    /// <summary>The groups in which the application has declared all its keys, so that an earlier process's are obsolete.</summary>
-    private readonly HashSet<string> _declared = [];
-
-    /// <summary>Why the current coordinator has rejected an election, or a whole group.</summary>
-    private readonly Dictionary<string, string> _rejections = [];
-    private readonly SortedDictionary<string, long> _positions = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _changed = new(StringComparer.Ordinal);
-
-    /// <summary>The elections to verify, each with the number of the last renewal before its latest message or change.</summary>
-    private readonly SortedDictionary<string, long> _unverified = new(StringComparer.Ordinal);
+    private readonly string _member;
+    private readonly CoordinatorChannel _channel;
+    private readonly Action<SessionOutput> _output;
+    private readonly Candidacies _candidacies;
+    private readonly CandidacyQueue _queue;
+    private readonly CandidacySender _sender;
+    private readonly OrphanWatch _orphans;
     private ClusterState _state = ClusterState.Initial;
 
+    /// <summary>Whether the coordinator has yet to receive <see cref="SessionMessage.Registrations.IsLast"/> on this channel.</summary>
+    private bool _isRegistering;
+
+    public CandidacyReports(MemberSettings settings, CoordinatorChannel channel, RenewalTracker renewals, Action<SessionOutput> output)
+    {
+        _member = settings.Member;
+        _channel = channel;
+        _output = output;
+        _candidacies = new Candidacies(settings);
+        _queue = new CandidacyQueue(renewals, settings.MaxCandidaciesInFlight);
+        _sender = new CandidacySender(settings, channel, output);
+        _orphans = new OrphanWatch(_candidacies);
+        Positions = new PositionReports(channel);
+    }
+
+    /// <summary>Raised after a leave is sent. A leadership is released only then, so that this member is not promoted again.</summary>
+    public event Action<string>? LeaveSent;
+
+    public PositionReports Positions { get; }
+
     /// <summary>Whether the application wants to lead the election.</summary>
-    public bool Has(string election) => _registrations.ContainsKey(election) || PartitionSet.Find(_sets, election) is not null;
+    public bool Has(string election) => _candidacies.Has(election);
 
     /// <summary>
     /// Whether the applied state agrees with the last join or leave of a group's election, or cannot agree before an upgrade.
     /// </summary>
-    public bool IsSettled(string election) => _registrations.ContainsKey(election)
-        ? IsRegistered(_state, election)
-            || (_state.Format < DataFormat.WithGroups && _rejections.ContainsKey(NameSyntax.AllOf(NameSyntax.GroupOf(election)!)))
-        : !MustLeave(_state, election);
+    public bool IsSettled(string election)
+    {
+        if (!_candidacies.MustJoin(_state, election))
+        {
+            return !_candidacies.MustLeave(_state, election);
+        }
+
+        return _state.Format < DataFormat.WithGroups && FindRejection(NameSyntax.AllOf(NameSyntax.GroupOf(election)!)) is not null;
+    }
 
     /// <summary>Returns why the coordinator has rejected the registration, or null.</summary>
-    public string? FindRejection(string election) => _rejections.GetValueOrDefault(election);
+    public string? FindRejection(string election) => _sender.FindRejection(election);
 
     public void Join(IEnumerable<Registration> registrations)
     {
-        Registration[] added = [.. registrations.Where(registration => _registrations.TryAdd(registration.Election, registration))];
-        Array.ForEach(added, registration => VerifyLater(registration.Election));
-        Send(added);
+        foreach (var registration in registrations)
+        {
+            if (_candidacies.Join(registration))
+            {
+                _orphans.Update(_state, registration.Election);
+                _queue.Add(registration.Election);
+            }
+        }
+
+        SendQueued();
     }
 
     public void Leave(IReadOnlyCollection<string> elections)
     {
         foreach (var election in elections)
         {
-            _registrations.Remove(election);
-            _rejections.Remove(election);
-            _positions.Remove(election);
-            _changed.Remove(election);
-            VerifyLater(election);
+            _candidacies.BeginLeave(election);
+            _orphans.Update(_state, election);
+            _sender.ForgetRejection(election);
+            Positions.Remove(election);
+            _queue.Add(election);
         }
 
-        SendLeave(elections);
+        SendQueued();
     }
 
-    /// <summary>Leaves the group's elections that only an earlier process of this member has joined.</summary>
-    public void Declare(string group)
+    /// <summary>
+    /// Records that the application has joined all the keys of the group that it wants, and leaves those of this member's earlier process.
+    /// If they are the complete list of the group, it also leaves the orphans, which retires them.
+    /// </summary>
+    public void Declare(string group, bool isComplete, TimeSpan now)
     {
-        if (_declared.Add(group))
+        if (_candidacies.Declare(group))
         {
-            Leave([.. _state.Elections.Keys.Where(election => MustLeave(_state, election))]);
+            Leave([.. _state.Elections.Keys.Where(election => _candidacies.MustLeave(_state, election))]);
+        }
+
+        if (!isComplete)
+        {
+            return;
+        }
+
+        _orphans.RecordRead(_state, group, now);
+        if (_channel is { IsOpen: true, OrphanDelay: { } delay })
+        {
+            Leave(_orphans.FindOrphans(_state, group, unlistedSince: now - delay));
         }
     }
 
     public void Rejected(string name, string reason)
     {
-        if (_registrations.ContainsKey(name) || name.EndsWith('*'))
+        if (_candidacies.Find(name) is not null || name.EndsWith('*'))
         {
-            _rejections[name] = reason;
+            _sender.RecordRejection(name, reason);
         }
 
-        output(new SessionOutput.RegistrationRejected(name, reason));
+        _output(new SessionOutput.RegistrationRejected(name, reason));
     }
 
     /// <summary>Handles newly applied state. A snapshot may hide changes, so every difference then counts as new.</summary>
@@ -99,131 +130,190 @@ internal sealed class CandidacyReports(
             return;
         }
 
-        var examined = isSnapshot ? state.Elections.Keys.Union(_registrations.Keys) : state.Elections.FindChanged(before.Elections);
-        foreach (var election in examined.Where(election => NameSyntax.GroupOf(election) is not null))
+        var changed = state.Elections.FindChanged(before.Elections);
+        if (isSnapshot)
         {
-            if ((MustJoin(state, election) && (isSnapshot || !MustJoin(before, election)))
-                || (MustLeave(state, election) && (isSnapshot || !MustLeave(before, election))))
+            changed.UnionWith(_candidacies.Registrations.Select(registration => registration.Election));
+            changed.UnionWith(_candidacies.Leaving);
+        }
+
+        List<string> urgent = [];
+        foreach (var election in changed.Where(election => NameSyntax.GroupOf(election) is not null))
+        {
+            _orphans.Update(state, election);
+            Compare(before, election, isSnapshot);
+            if (HasTakenEffect(election))
             {
-                VerifyLater(election);
+                _queue.Completed(election);
             }
-            else if (MustJoin(before, election) && !MustJoin(state, election))
+            else if (_queue.IsWaiting(election) && !Has(election) && IsLeader(election))
             {
-                OnRegistered(election);
+                // This member is about to decline a promotion, and would be promoted again and again until the leave's turn.
+                _queue.Sent(election);
+                urgent.Add(election);
             }
         }
+
+        SendLeaves(urgent);
+        SendQueued();
     }
 
     /// <summary>Repeats the joins and leaves from before the last confirmed renewal that the applied state lacks.</summary>
     public void Verify()
     {
-        if (_unverified.Count > 0)
+        foreach (var election in _queue.TakeVerifiable())
         {
-            string[] due = [.. _unverified.Where(pair => pair.Value < renewals.LastConfirmed).Select(pair => pair.Key)];
-            Array.ForEach(due, election => _unverified.Remove(election));
-            Send([.. due.Where(election => MustJoin(_state, election)).Select(election => _registrations[election])]);
-            SendLeave(due.Where(election => MustLeave(_state, election)));
+            if (_candidacies.Differs(_state, election))
+            {
+                _queue.Repeat(election);
+            }
+            else if (!_queue.IsWaiting(election))
+            {
+                _candidacies.EndLeave(election);
+            }
+        }
+
+        SendQueued();
+    }
+
+    /// <summary>Starts over after a handshake. Of a group's elections, only those that the state lacks are sent.</summary>
+    public void SendAll(SessionId session)
+    {
+        _sender.ForgetRejections();
+        _queue.Clear();
+        foreach (var election in _candidacies.Leaving)
+        {
+            _queue.Add(election);
+        }
+
+        // The end of a non-voting member's last session has removed its candidacies, even if this member has not applied that yet.
+        var isStateOutdated = _state.SessionOf(_member) is { IsJoined: true } known && known.Id != session;
+        List<Registration> immediate = [];
+        HashSet<string> groups = [];
+        foreach (var registration in _candidacies.Registrations)
+        {
+            if (NameSyntax.GroupOf(registration.Election) is not { } group)
+            {
+                immediate.Add(registration);
+            }
+            else if (groups.Add(group))
+            {
+                // One registration announces the settings of its group that are not in the state, such as the balance delay.
+                immediate.Add(registration);
+                _queue.Sent(registration.Election);
+            }
+            else if (isStateOutdated || _candidacies.MustJoin(_state, registration.Election))
+            {
+                _queue.Add(registration.Election);
+            }
+        }
+
+        _isRegistering = !_queue.IsEmpty;
+        _sender.SendPartitionSets();
+        _sender.SendRegistrations(immediate, isLast: !_isRegistering);
+        SendQueued();
+        Positions.SendAll();
+    }
+
+    private void Compare(ClusterState before, string election, bool isSnapshot)
+    {
+        if (_candidacies.MustJoin(_state, election))
+        {
+            if (isSnapshot || !_candidacies.MustJoin(before, election))
+            {
+                _queue.VerifyLater(election);
+            }
+        }
+        else if (_candidacies.MustLeave(_state, election))
+        {
+            if (isSnapshot || !_candidacies.MustLeave(before, election))
+            {
+                _candidacies.BeginLeave(election);
+                _queue.VerifyLater(election);
+            }
+        }
+        else if (_candidacies.MustJoin(before, election))
+        {
+            // The coordinator may have discarded a position that arrived before it accepted the registration.
+            Positions.Repeat(election);
+            _sender.ForgetRejection(election);
+        }
+        else if (_candidacies.Leaving.Contains(election))
+        {
+            FollowLeave(before, election);
         }
     }
 
-    public void SetPosition(string election, long position)
+    /// <summary>A leave has taken effect only if it was not the end of the session that removed the candidacy.</summary>
+    private void FollowLeave(ClusterState before, string election)
     {
-        if (!_positions.TryGetValue(election, out var known) || known != position)
+        var isSameSession = before.SessionOf(_member) is { } session && _state.IsOpen(session.Id);
+        if (isSameSession && _candidacies.Differs(before, election) && !_candidacies.Differs(_state, election))
         {
-            _positions[election] = position;
-            _changed.Add(election);
+            _candidacies.EndLeave(election);
+        }
+        else if (!isSameSession)
+        {
+            _queue.VerifyLater(election);
         }
     }
 
-    public void SendAll()
+    /// <summary>
+    /// A join counts until the election has a leader. That holds back a member that is ahead of the others, which would otherwise be the
+    /// only candidate of every new election.
+    /// </summary>
+    private bool HasTakenEffect(string election)
     {
-        _rejections.Clear();
-        SendPartitionSets();
-        SendLeave(_state.Elections.Keys.Where(election => MustLeave(_state, election)));
-        Send(_registrations.Values, isLast: true);
-        foreach (var (election, position) in _positions)
+        if (_candidacies.Differs(_state, election))
         {
-            channel.SendIfOpen(new SessionMessage.Position(election, position));
-        }
-    }
-
-    public void SendChanged()
-    {
-        foreach (var election in _changed)
-        {
-            channel.SendIfOpen(new SessionMessage.Position(election, _positions[election]));
+            return false;
         }
 
-        _changed.Clear();
+        return Has(election) ? !_state.Elections[election].IsVacant : !IsLeader(election);
     }
 
-    private void VerifyLater(string election) => _unverified[election] = renewals.Number;
+    private bool IsLeader(string election) => _state.Elections.GetValueOrDefault(election)?.Leader?.Member == _member;
 
-    private bool IsRegistered(ClusterState state, string election) =>
-        state.Elections.GetValueOrDefault(election)?.Candidates.GetValueOrDefault(settings.Member)?.Process == settings.Process;
-
-    private bool MustJoin(ClusterState state, string election) => _registrations.ContainsKey(election) && !IsRegistered(state, election);
-
-    private bool MustLeave(ClusterState state, string election) =>
-        GroupRules.CanLeave(state, election, settings.Member)
-        && !_registrations.ContainsKey(election)
-        && (IsRegistered(state, election) || _declared.Contains(NameSyntax.GroupOf(election)!));
-
-    /// <summary>The coordinator may have discarded a position that arrived before it accepted the registration.</summary>
-    private void OnRegistered(string election)
+    private void SendQueued()
     {
-        _rejections.Remove(election);
-        if (_positions.ContainsKey(election))
-        {
-            _changed.Add(election);
-        }
-    }
-
-    private void Send(IReadOnlyCollection<Registration> registrations, bool isLast = false)
-    {
-        if (!channel.IsOpen)
+        if (_queue.IsEmpty && !_isRegistering)
         {
             return;
         }
 
-        // An earlier release would reject the names of a group's elections as malformed.
-        var byGroup = registrations.ToLookup(item => channel.MaxFormat < DataFormat.WithGroups ? NameSyntax.GroupOf(item.Election) : null);
-        var unsupported = byGroup.Select(items => items.Key).OfType<string>().Select(NameSyntax.AllOf);
-        foreach (var group in unsupported.Where(group => !_rejections.ContainsKey(group)))
+        List<Registration> joins = [];
+        List<string> leaves = [];
+        while (_queue.TryGetNext(out var election))
         {
-            Rejected(group, DataFormat.DescribeOlder([channel.Coordinator!], DataFormat.WithGroups));
-        }
-
-        Registration[][] batches = [.. byGroup[null].Chunk(ItemsPerMessage)];
-        foreach (var (index, batch) in (batches is [] && isLast ? [[]] : batches).Index())
-        {
-            channel.Send(new SessionMessage.Registrations([.. batch]) { IsLast = isLast && index >= batches.Length - 1 });
-        }
-    }
-
-    private void SendLeave(IEnumerable<string> elections)
-    {
-        foreach (var batch in channel is { IsOpen: true, MaxFormat: >= DataFormat.WithGroups } ? elections.Chunk(ItemsPerMessage) : [])
-        {
-            channel.Send(new SessionMessage.Leave([.. batch]));
-        }
-    }
-
-    private void SendPartitionSets()
-    {
-        if (channel.MaxFormat < DataFormat.WithRemovals)
-        {
-            foreach (var set in settings.PartitionSets)
+            if (_queue.IsRepeated(election) && !_candidacies.Differs(_state, election))
             {
-                Rejected(set.Settings.Election, DataFormat.DescribeOlder([channel.Coordinator!]));
+                _queue.Remove(election);
+                _candidacies.EndLeave(election);
+                continue;
             }
 
-            return;
+            _queue.Sent(election);
+            if (_candidacies.Find(election) is { } registration)
+            {
+                joins.Add(registration);
+            }
+            else
+            {
+                leaves.Add(election);
+            }
         }
 
-        foreach (var batch in settings.PartitionSets.Chunk(ItemsPerMessage))
+        SendLeaves(leaves);
+        _sender.SendRegistrations(joins, isLast: _isRegistering && _queue.IsEmpty);
+        _isRegistering &= !_queue.IsEmpty;
+    }
+
+    private void SendLeaves(List<string> elections)
+    {
+        _sender.SendLeaves(elections);
+        foreach (var election in elections)
         {
-            channel.SendIfOpen(new SessionMessage.Registrations([]) { PartitionSets = batch });
+            LeaveSent?.Invoke(election);
         }
     }
 }

@@ -37,6 +37,9 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// </summary>
     public int MaxFormat { get; private set; }
 
+    /// <summary>See <see cref="SessionMessage.Welcome.OrphanDelayMs"/>. Valid while the channel is open.</summary>
+    public TimeSpan? OrphanDelay { get; private set; }
+
     /// <summary>Whether the channel is connected but the handshake has not completed.</summary>
     public bool IsHandshaking => _phase == Phase.Handshaking;
 
@@ -101,8 +104,13 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>Starts a handshake, on a new channel or for a new session.</summary>
     public void BeginHandshake(TimeSpan now) => (_phase, _lastContact) = (Phase.Handshaking, now);
 
-    public void Open(int maxFormat) =>
-        (_phase, LostSince, MaxFormat) = (Phase.Open, null, Math.Max(maxFormat, DataFormat.WithVoterSet));
+    public void Open(SessionMessage.Welcome welcome)
+    {
+        _phase = Phase.Open;
+        LostSince = null;
+        MaxFormat = Math.Max(welcome.MaxFormat, DataFormat.WithVoterSet);
+        OrphanDelay = welcome.OrphanDelayMs is { } milliseconds ? TimeSpan.FromMilliseconds(milliseconds) : null;
+    }
 
     public void Rejected(string reason, TimeSpan now)
     {

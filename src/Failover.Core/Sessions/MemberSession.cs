@@ -29,9 +29,10 @@ internal sealed class MemberSession
         _channel = new CoordinatorChannel(settings, Output);
         _candidacy = new CandidacyReports(settings, _channel, _lease, Output);
         _leaderships = new ActingLeaderships(settings, _channel, _candidacy, Output);
+        _candidacy.LeaveSent += _leaderships.Leave;
         _requests = new PendingRequests(_channel);
         _shutdown = new SessionShutdown(_channel, _leaderships, _lease, Output);
-        _renewals = new RenewalSender(settings, _channel, _lease, _candidacy, _shutdown);
+        _renewals = new RenewalSender(settings, _channel, _lease, _candidacy.Positions, _shutdown);
         Id = new SessionId(settings.Member, 1);
     }
 
@@ -204,20 +205,11 @@ internal sealed class MemberSession
     /// <summary>Registers for elections of groups, in this and all later sessions.</summary>
     public void Join(IEnumerable<Registration> registrations) => _candidacy.Join(registrations);
 
-    /// <summary>
-    /// Withdraws from elections of groups, and then releases their leaderships, so that this member is not promoted again.
-    /// </summary>
-    public void Leave(IReadOnlyCollection<string> elections)
-    {
-        _candidacy.Leave(elections);
-        foreach (var election in elections)
-        {
-            _leaderships.Leave(election);
-        }
-    }
+    /// <summary>Withdraws from elections of groups, and then releases their leaderships.</summary>
+    public void Leave(IReadOnlyCollection<string> elections) => _candidacy.Leave(elections);
 
     /// <inheritdoc cref="CandidacyReports.Declare" />
-    public void Declare(string group) => _candidacy.Declare(group);
+    public void Declare(string group, bool isComplete, TimeSpan now) => _candidacy.Declare(group, isComplete, now);
 
     /// <summary>Whether the last join or leave of a group's election is complete, or cannot proceed until there is a session.</summary>
     public bool IsSettled(string election) =>
@@ -227,7 +219,7 @@ internal sealed class MemberSession
     public string? FindRejection(string election) => _candidacy.FindRejection(election);
 
     /// <summary>Reports a position with the next renewal.</summary>
-    public void SetPosition(string election, long position) => _candidacy.SetPosition(election, position);
+    public void SetPosition(string election, long position) => _candidacy.Positions.Set(election, position);
 
     /// <summary>Asks the application to release a leadership, and then the coordinator to promote a successor.</summary>
     public void Resign(string election, long term, VacancyCause cause, string? reason, int quarantineMs) =>
@@ -322,7 +314,7 @@ internal sealed class MemberSession
 
     private void OnWelcome(SessionMessage.Welcome welcome, TimeSpan now)
     {
-        _channel.Open(welcome.MaxFormat);
+        _channel.Open(welcome);
         if (_hasRejections)
         {
             _hasRejections = false;
@@ -331,7 +323,7 @@ internal sealed class MemberSession
 
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
         _renewals.Renew(now);
-        _candidacy.SendAll();
+        _candidacy.SendAll(Id);
         _leaderships.SendReleased();
         _requests.SendAll();
         _shutdown.Resume();

@@ -46,6 +46,9 @@ internal sealed record MemberSettings
     /// <summary>With more leaderships than this, a shutdown does not cause one message for each.</summary>
     public int ManyLeaderships { get; init; } = 100;
 
+    /// <summary>How many joins and leaves may be in flight; see <see cref="CandidacyQueue"/>.</summary>
+    public int MaxCandidaciesInFlight { get; init; } = 1_000;
+
     /// <summary>How long the channel may be silent before the member reconnects.</summary>
     public TimeSpan ReceiveTimeout => Timing.Lease / 2;
 

@@ -2,7 +2,7 @@ namespace Failover.Sessions;
 
 /// <summary>Sends lease renewals, periodically or on demand. They carry this member's health and whether it is shutting down.</summary>
 internal sealed class RenewalSender(
-    MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, CandidacyReports candidacy, SessionShutdown shutdown)
+    MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, PositionReports positions, SessionShutdown shutdown)
 {
     /// <summary>When the next periodic renewal is due, or null while the channel is not open.</summary>
     public TimeSpan? DueAt { get => channel.IsOpen ? field : null; private set; }
@@ -27,7 +27,7 @@ internal sealed class RenewalSender(
         if (channel.IsOpen)
         {
             DueAt = now + settings.Timing.RenewalInterval;
-            candidacy.SendChanged();
+            positions.SendChanged();
             var isUrgent = !IsConfirmed || lease.HasRequests;
             channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent));
         }

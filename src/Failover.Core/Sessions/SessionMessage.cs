@@ -123,6 +123,10 @@ internal abstract record SessionMessage
     {
         /// <summary>The latest <see cref="DataFormat"/> that the coordinator supports, or 0 from an earlier release.</summary>
         public int MaxFormat { get; init; }
+
+        /// <summary>See <see cref="Coordination.CoordinatorSettings.OrphanDelay"/>. Null from a release that retires no orphans.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? OrphanDelayMs { get; init; }
     }
 
     /// <summary>From the coordinator: the session has ended. The member must repeat the handshake with a higher incarnation.</summary>

@@ -8,11 +8,11 @@ namespace Failover.Driver;
 /// </summary>
 internal sealed class CandidacyCalls(DriverContext context)
 {
-    private readonly Lock _gate = new();
+    /// <summary>The loop handles its other inputs, such as confirmations of the lease, after this many calls.</summary>
+    private const int MaxPerInput = 1_000;
 
-    /// <summary>The calls that wait for the cluster, by election. For the loop thread only.</summary>
-    private readonly Dictionary<string, TaskCompletionSource<string?>> _waiting = [];
-    private List<Change> _changes = [];
+    private readonly Lock _gate = new();
+    private readonly Queue<Call> _calls = [];
     private ElectionNotifier? _notifier;
     private bool _isClosed;
 
@@ -22,21 +22,24 @@ internal sealed class CandidacyCalls(DriverContext context)
         Leave,
         Forget,
         Declare,
+        DeclareComplete,
     }
 
+    /// <summary>For the loop thread only.</summary>
+    public CandidacyWaiters Waiters { get; } = new(context);
+
     /// <summary>Joins an election, or waits again for an earlier join. Without a registration, the election is only observed.</summary>
-    /// <returns>Why the coordinator rejected the registration, or null.</returns>
-    public Task<string?> JoinAsync(string election, Registration? registration, IElectionObserver observer) =>
-        Enqueue(new Change(Kind.Join, election, registration, observer));
+    public Task<JoinResult> JoinAsync(string election, Registration? registration, IElectionObserver observer) =>
+        Enqueue(new Call(Kind.Join, election, registration, observer));
 
     /// <summary>Leaves an election. Completes when this member does not lead it, and no leadership can begin.</summary>
-    public Task LeaveAsync(string election) => Enqueue(new Change(Kind.Leave, election));
+    public Task LeaveAsync(string election) => Enqueue(new Call(Kind.Leave, election));
 
     /// <summary>Stops notifying the observer of an election that was left.</summary>
-    public void Forget(string election) => Enqueue(new Change(Kind.Forget, election));
+    public void Forget(string election) => Enqueue(new Call(Kind.Forget, election));
 
-    /// <summary>Declares that the application has joined all elections of the group that it wants.</summary>
-    public void Declare(string group) => Enqueue(new Change(Kind.Declare, group));
+    /// <inheritdoc cref="Sessions.CandidacyReports.Declare" />
+    public void Declare(string group, bool isComplete) => Enqueue(new Call(isComplete ? Kind.DeclareComplete : Kind.Declare, group));
 
     /// <summary>Starts passing calls. Called only after a successful start, because a retried start has a new session.</summary>
     public void Open(ElectionNotifier notifier)
@@ -44,29 +47,7 @@ internal sealed class CandidacyCalls(DriverContext context)
         lock (_gate)
         {
             _notifier = notifier;
-            _isClosed = !context.Inbox.Post(_ => Drain(notifier));
-        }
-    }
-
-    /// <summary>Completes the calls that no longer need to wait. For the loop thread only.</summary>
-    public void CompleteSettled()
-    {
-        foreach (var election in _waiting.Keys)
-        {
-            CompleteIfSettled(election);
-        }
-    }
-
-    /// <summary>Handles the rejection of an election or a whole group. For the loop thread only.</summary>
-    public void OnRejected(string name)
-    {
-        if (_waiting.ContainsKey(name))
-        {
-            CompleteIfSettled(name);
-        }
-        else if (name.EndsWith('*'))
-        {
-            CompleteSettled();
+            Schedule(notifier);
         }
     }
 
@@ -77,105 +58,130 @@ internal sealed class CandidacyCalls(DriverContext context)
         {
             if (_notifier is not null)
             {
-                _isClosed = true;
-                foreach (var call in _changes.Select(change => change.Completion).Concat(_waiting.Values))
+                DiscardCalls();
+                Waiters.Close();
+            }
+        }
+    }
+
+    private Task<JoinResult> Enqueue(Call call)
+    {
+        lock (_gate)
+        {
+            if (_isClosed)
+            {
+                return Task.FromResult(JoinResult.NotRecorded);
+            }
+
+            _calls.Enqueue(call);
+            if (_notifier is null)
+            {
+                // The caller may be part of the host's startup, so it must not wait for the cluster.
+                call.Completion.SetResult(JoinResult.NotRecorded);
+            }
+            else if (_calls.Count == 1)
+            {
+                Schedule(_notifier);
+            }
+
+            return call.Completion.Task;
+        }
+    }
+
+    private void Schedule(ElectionNotifier notifier)
+    {
+        if (!context.Inbox.Post(now => PassOn(notifier, now)))
+        {
+            DiscardCalls();
+        }
+    }
+
+    private void DiscardCalls()
+    {
+        _isClosed = true;
+        while (_calls.TryDequeue(out var call))
+        {
+            call.Completion.TrySetResult(JoinResult.NotRecorded);
+        }
+    }
+
+    private void PassOn(ElectionNotifier notifier, TimeSpan now)
+    {
+        foreach (var batch in TakeBatches(notifier))
+        {
+            Apply(notifier, batch, now);
+        }
+    }
+
+    /// <summary>Takes the next calls, in batches of one kind.</summary>
+    private List<List<Call>> TakeBatches(ElectionNotifier notifier)
+    {
+        List<List<Call>> batches = [];
+        lock (_gate)
+        {
+            for (var taken = 0; taken < MaxPerInput && _calls.TryDequeue(out var call); taken++)
+            {
+                if (batches.Count == 0 || batches[^1][0].Kind != call.Kind)
                 {
-                    call.TrySetResult(null);
+                    batches.Add([]);
                 }
+
+                batches[^1].Add(call);
+            }
+
+            if (_calls.Count > 0)
+            {
+                Schedule(notifier);
             }
         }
+
+        return batches;
     }
 
-    private Task<string?> Enqueue(Change change)
+    private void Apply(ElectionNotifier notifier, List<Call> batch, TimeSpan now)
     {
-        lock (_gate)
-        {
-            if (!_isClosed)
-            {
-                _changes.Add(change);
-            }
-
-            if (_notifier is not { } notifier || _isClosed || (_changes.Count == 1 && !context.Inbox.Post(_ => Drain(notifier))))
-            {
-                change.Completion.TrySetResult(null);
-            }
-
-            return change.Completion.Task;
-        }
-    }
-
-    private void Drain(ElectionNotifier notifier)
-    {
-        List<Change> changes;
-        lock (_gate)
-        {
-            (changes, _changes) = (_changes, []);
-        }
-
-        for (var (start, end) = (0, 1); start < changes.Count; end++)
-        {
-            if (end == changes.Count || changes[end].Kind != changes[start].Kind)
-            {
-                Apply(notifier, changes[start..end]);
-                start = end;
-            }
-        }
-    }
-
-    private void Apply(ElectionNotifier notifier, List<Change> alike)
-    {
-        switch (alike[0].Kind)
+        switch (batch[0].Kind)
         {
             case Kind.Join:
-                alike.ForEach(change => notifier.Add(change.Name, change.Observer!));
-                context.Session.Join(alike.Select(change => change.Registration).OfType<Registration>());
-                alike.ForEach(Wait);
+                foreach (var call in batch)
+                {
+                    notifier.Add(call.Name, call.Observer!);
+                }
+
+                context.Session.Join(batch.Select(call => call.Registration).OfType<Registration>());
+                Wait(batch);
                 break;
             case Kind.Leave:
-                context.Session.Leave([.. alike.Select(change => change.Name)]);
-                alike.ForEach(Wait);
+                context.Session.Leave([.. batch.Select(call => call.Name)]);
+                Wait(batch);
                 break;
             case Kind.Forget:
-                alike.ForEach(change => notifier.Remove(change.Name));
+                foreach (var call in batch)
+                {
+                    notifier.Remove(call.Name);
+                }
+
                 break;
-            case Kind.Declare:
-                alike.ForEach(change => context.Session.Declare(change.Name));
+            case Kind.Declare or Kind.DeclareComplete:
+                foreach (var call in batch)
+                {
+                    context.Session.Declare(call.Name, isComplete: call.Kind == Kind.DeclareComplete, now);
+                }
+
                 break;
         }
     }
 
-    /// <summary>An earlier call for the election has the same outcome, or has been overtaken by this one.</summary>
-    private void Wait(Change change)
+    private void Wait(List<Call> batch)
     {
-        var call = change.Completion;
-        if (call.Task.IsCompleted)
+        foreach (var call in batch)
         {
-            return;
-        }
-
-        if (_waiting.Remove(change.Name, out var earlier))
-        {
-            _ = FollowAsync(earlier, call.Task);
-        }
-
-        _waiting[change.Name] = call;
-        CompleteIfSettled(change.Name);
-
-        static async Task FollowAsync(TaskCompletionSource<string?> earlier, Task<string?> later) =>
-            earlier.SetResult(await later.ConfigureAwait(false));
-    }
-
-    private void CompleteIfSettled(string election)
-    {
-        var rejection = context.Session.FindRejection(election);
-        if ((rejection is not null || context.Session.IsSettled(election)) && _waiting.Remove(election, out var call))
-        {
-            call.SetResult(rejection);
+            Waiters.Add(call.Name, call.Completion);
         }
     }
 
-    private sealed record Change(Kind Kind, string Name, Registration? Registration = null, IElectionObserver? Observer = null)
+    private sealed record Call(Kind Kind, string Name, Registration? Registration = null, IElectionObserver? Observer = null)
     {
-        public TaskCompletionSource<string?> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<JoinResult> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

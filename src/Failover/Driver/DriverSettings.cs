@@ -66,6 +66,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
             FindStoredVoters = () => voters.Value.Stored,
             Timing = settings.Timing,
             ProbeTimeout = settings.ProbeTimeout + ReportMargin,
+            OrphanDelay = options.Alerts.NobodyLeadsFor,
             NonVoterCommands = settings.NonVoterCommands,
             ResignationQuarantine = options.Quarantine.AfterResignation,
             ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,

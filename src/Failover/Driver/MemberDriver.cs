@@ -213,7 +213,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
         _context.Feed.Signal();
         _context.Calls.OnApplied(events ?? []);
-        _context.Candidacies.CompleteSettled();
+        _context.Candidacies.Waiters.OnApplied(before, state);
         _reporter.Complete(state);
     });
 

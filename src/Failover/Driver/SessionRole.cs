@@ -85,7 +85,7 @@ internal sealed class SessionRole(
                 break;
             case SessionOutput.RegistrationRejected rejected:
                 logger.EnrolmentRejected(rejected.Name, rejected.Reason);
-                context.Candidacies.OnRejected(rejected.Name);
+                context.Candidacies.Waiters.OnRejected(rejected.Name);
                 break;
             case SessionOutput.RejectionsChanged rejections:
                 context.Feed.Rejections = rejections.Items;
@@ -129,7 +129,7 @@ internal sealed class SessionRole(
     private void EndLease(SessionOutput.EndLease end)
     {
         context.Calls.OnLeaseEnded();
-        context.Candidacies.CompleteSettled();
+        context.Candidacies.Waiters.CompleteSettled();
         if (leases.End(end.Session, end.Reason))
         {
             (_wasLeading, _leadershipEndReason) = (_leadershipEndReason == end.Reason, null);

@@ -44,7 +44,7 @@ internal sealed class ElectionGroups(
         {
             isNew = Find(id.Election) is null;
             CheckCanJoin(isNew ? 1 : 0);
-            join = Join(id);
+            join = Join(id, isDeclared: false);
         }
 
         try
@@ -81,9 +81,9 @@ internal sealed class ElectionGroups(
         lock (_gate)
         {
             // A join that still waits for its turn may be behind a service that never stops.
-            ElectionKey[] kept = [.. wanted.Where(key => Find(key.Election) is { Turn.IsCompleted: true })];
-            changes = Set(group, wanted);
-            repeated = [.. kept.Select(Join)];
+            ElectionKey[] kept = [.. wanted.Where(key => Find(key.Election) is { Turn.IsCompleted: true, IsRecorded: false })];
+            changes = Set(group, wanted, isComplete: false);
+            repeated = [.. kept.Select(key => Join(key, isDeclared: true))];
         }
 
         var turns = changes.Joins.Select(join => join.Candidacy.Turn);
@@ -106,7 +106,7 @@ internal sealed class ElectionGroups(
         {
             if (!IsStopping)
             {
-                Set(group, keys);
+                Set(group, keys, isComplete);
             }
         }
     }
@@ -213,50 +213,53 @@ internal sealed class ElectionGroups(
     }
 
     /// <summary>Begins the joins and leaves that make this member's keys equal to the wanted ones. Call it under the lock.</summary>
-    private KeyChanges Set(string group, IReadOnlySet<ElectionKey> wanted)
+    private KeyChanges Set(string group, IReadOnlySet<ElectionKey> wanted, bool isComplete)
     {
         JoinedElection[] current = [.. _latest.Values.Where(joined => joined.Key.Group == group && joined.Left is null)];
         CheckCanJoin(wanted.Count - current.Length);
         Task[] leaves = [.. current.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
-        PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(Join)];
+        PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(key => Join(key, isDeclared: true))];
         if (driver.Settings.Groups.ContainsKey(group))
         {
-            driver.Candidacies.Declare(group);
+            driver.Candidacies.Declare(group, isComplete);
         }
 
         return new KeyChanges(joins, leaves);
     }
 
-    private PendingJoin Join(ElectionKey key)
+    private PendingJoin Join(ElectionKey key, bool isDeclared)
     {
         if (!_latest.TryGetValue(key.Election, out var joined) || joined.Left is not null)
         {
-            _latest[key.Election] = joined = new JoinedElection(this, key, registry.Add(key)) { Turn = joined?.Left ?? Task.CompletedTask };
+            var turn = joined?.Left ?? Task.CompletedTask;
+            _latest[key.Election] = joined = new JoinedElection(this, key, registry.Add(key)) { Turn = turn, IsDeclared = isDeclared };
             joined.Election.Candidacy = joined;
             _joinedCount++;
         }
 
-        var rejection = RunJoinAsync(joined);
-        return new PendingJoin(joined, IsCalledBy(joined) ? Task.FromResult<string?>(null) : rejection);
+        var result = RunJoinAsync(joined);
+        return new PendingJoin(joined, IsCalledBy(joined) ? Task.FromResult(JoinResult.NotRecorded) : result);
     }
 
-    private async Task<string?> RunJoinAsync(JoinedElection joined)
+    private async Task<JoinResult> RunJoinAsync(JoinedElection joined)
     {
         await joined.Turn.ConfigureAwait(false);
-        Task<string?> join;
+        Task<JoinResult> join;
         lock (_gate)
         {
             if (joined.Left is not null)
             {
-                return null;
+                return JoinResult.NotRecorded;
             }
 
             var template = driver.Settings.Groups.GetValueOrDefault(joined.Key.Group);
-            var registration = template is null ? null : template with { Election = joined.Name };
+            var registration = template is null ? null : template with { Election = joined.Name, IsDeclared = joined.IsDeclared };
             join = driver.Candidacies.JoinAsync(joined.Name, registration, joined.Election);
         }
 
-        return await join.ConfigureAwait(false);
+        var result = await join.ConfigureAwait(false);
+        joined.IsRecorded = result.Outcome == JoinOutcome.Recorded;
+        return result;
     }
 
     private async Task RunLeaveAsync(JoinedElection joined)
@@ -293,9 +296,10 @@ internal sealed class ElectionGroups(
     /// <summary>Waits for joins, and undoes those that the coordinator rejects.</summary>
     private async Task WaitForJoinsAsync(string group, PendingJoin[] joins, CancellationToken cancellationToken)
     {
-        var reasons = await Task.WhenAll(joins.Select(join => join.Rejection)).WaitAsync(cancellationToken).ConfigureAwait(false);
-        var rejected = joins.Zip(reasons, (join, reason) => (join.Candidacy, Reason: reason))
-            .Where(join => join.Reason is not null).ToArray();
+        var results = await Task.WhenAll(joins.Select(join => join.Result)).WaitAsync(cancellationToken).ConfigureAwait(false);
+        var rejected = joins.Zip(results, (join, result) => (join.Candidacy, result.Outcome, result.Reason))
+            .Where(join => join.Outcome == JoinOutcome.Rejected)
+            .ToArray();
         if (rejected is [var first, .. var others])
         {
             await WaitForLeavesAsync(group, rejected.Select(join => LeaveAsync(join.Candidacy)), cancellationToken).ConfigureAwait(false);
@@ -305,7 +309,7 @@ internal sealed class ElectionGroups(
         }
     }
 
-    private readonly record struct PendingJoin(JoinedElection Candidacy, Task<string?> Rejection);
+    private readonly record struct PendingJoin(JoinedElection Candidacy, Task<JoinResult> Result);
 
     /// <summary>The joins and leaves that one call has begun.</summary>
     private readonly record struct KeyChanges(PendingJoin[] Joins, Task[] Leaves);

@@ -23,6 +23,12 @@ internal sealed class JoinedElection(ElectionGroups groups, ElectionKey key, Lea
     /// <summary>Completes when the previous candidacy with this key has ended, so that their leader services never overlap.</summary>
     public required Task Turn { get; init; }
 
+    /// <summary>Whether the key was joined as part of a list.</summary>
+    public required bool IsDeclared { get; init; }
+
+    /// <summary>Whether a join has found the candidacy in the cluster's state, so that a repeated list need not wait for it.</summary>
+    public bool IsRecorded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>Completes when the member has left, or null until it begins to leave.</summary>
     public Task? Left { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 

@@ -16,6 +16,11 @@ public sealed class EarlyReleaseTests
     {
         _coordinator.Log.Apply(new Command.RaiseFormat(DataFormat.WithGroups));
         ApplyLog();
+        foreach (var member in _coordinator.Log.State.Members.Keys)
+        {
+            _coordinator.Receive(member, new SessionMessage.Registrations([]) { IsLast = true });
+        }
+
         _coordinator.Receive("b", new SessionMessage.Registrations([new Registration(Acme, 0, PromotionPolicy.Automatic)]));
         var propose = _coordinator.Take<CoordinatorOutput.Propose>()!;
         _coordinator.Log.Apply([.. propose.Commands]);

@@ -153,7 +153,7 @@ public sealed class ElectionGroupTests
         Join(CoreCluster.Voter, "tenant~kept");
         Assert.True(State.Elections[Acme].IsVacant);
 
-        _cluster[CoreCluster.Voter].Declare("tenant");
+        _cluster.Declare(CoreCluster.Voter, "tenant", isComplete: false);
         _cluster.Run(1);
 
         Assert.False(Assert.Single(State.Elections.Values).IsVacant);

@@ -84,6 +84,13 @@ internal sealed class CoreCluster
         _nodes.Remove(Find(member));
     }
 
+    public void Declare(string member, string group, bool isComplete) => this[member].Declare(group, isComplete, _now);
+
+    /// <summary>Drops the member's channel, and keeps it from connecting until <see cref="Reconnect"/>.</summary>
+    public void Disconnect(string member) => this[member].SetCoordinator(null, _now);
+
+    public void Reconnect(string member) => this[member].SetCoordinator(Voter, _now);
+
     /// <summary>Starts a new Raft term, in which the coordinator has only the state of a snapshot.</summary>
     public void ReelectCoordinator() =>
         _coordinator.StartCoordinating(++_raftTerm, CoreCodec.DecodeState(CoreCodec.Encode(Log.State)), _now);

@@ -3,8 +3,9 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Checks;
 
 /// <summary>
-/// An election of a group disappears if and only if its last running candidate left deliberately, it has no leader, and no operator's
-/// setting keeps it. A process leads only what it has joined. <see cref="TermsRiseCheck"/> covers the terms of a key that returns.
+/// An election of a group disappears if and only if its last running candidate left deliberately or a complete list lacks it, it has no
+/// leader, and neither an operator's setting nor a request after a failure keeps it. A process leads only what it has joined.
+/// <see cref="TermsRiseCheck"/> covers the terms of a key that returns.
 /// </summary>
 internal sealed class GroupCheck(World world) : Check(world, "groups")
 {
@@ -12,31 +13,29 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
     private readonly Dictionary<string, Ledger> _elections = [];
     private readonly HashSet<string> _retired = [];
     private readonly Dictionary<Guid, long> _diedAt = [];
+    private readonly Dictionary<string, long> _firstCreatedAt = [];
+    private readonly HashSet<(string Member, string Election)> _everRegistered = [];
 
     /// <summary>The data format that the commands so far have entered.</summary>
     private int _format = DataFormat.Initial;
 
+    /// <summary>The index of the entry that is being followed.</summary>
+    private long _index;
+
     public override void Died(MemberProcess process) => _diedAt[process.Id] = World.Scheduler.Now;
 
-    /// <summary>A candidate that died before the coordinator took office must not keep the election from disappearing.</summary>
     public override void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands)
     {
         foreach (var (position, command) in commands.Index())
         {
-            if (command is not Command.LeaveElections leave)
+            if (command is Command.LeaveElections leave)
             {
-                continue;
+                CheckOthers(coordinator, StateAfter(coordinator, commands.Take(position)), leave);
             }
-
-            var earlier = new LogEntry(coordinator.Host.Member, DateTimeOffset.UnixEpoch, [.. commands.Take(position)]);
-            var state = StateMachine.Apply(coordinator.State, coordinator.State.Index + 1, raftTerm: 0, earlier).State;
-            foreach (var name in leave.Elections)
+            else if (command is Command.Retire { Election: var name })
             {
-                var others = state.Elections[name].Candidates.Values.Where(other => other.Member != leave.Id.Member && state.IsLive(other));
-                var lastDeath = others.Max(other => (long?)_diedAt.GetValueOrDefault(other.Process, long.MaxValue));
-                Require(
-                    lastDeath is null || lastDeath >= coordinator.CoordinatesSince,
-                    $"{leave.Id.Member} leaves {name} to candidates that are dead, but still have a session");
+                var election = StateAfter(coordinator, commands.Take(position)).Elections[name];
+                Require(!HasRequestAfterFailure(election), $"{name} is retired, although a request followed the failure of its leader");
             }
         }
     }
@@ -47,7 +46,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         {
             var application = process.Application;
             Require(
-                !application.Joined.Contains(name) && (application.HasDeclared || application.EverLeft.Contains(name)),
+                !application.Joined.Contains(name) && (application.LeftAtIndex.ContainsKey(name) || MayLeaveUnjoined(process, name)),
                 $"{process.Host.Member} leaves {name} without its application's request");
         }
     }
@@ -59,6 +58,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
             return;
         }
 
+        _index = applied.Index;
         foreach (var command in applied.Effective)
         {
             Follow(command);
@@ -71,6 +71,10 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         {
             var candidates = applied.After.Elections[name].Candidates.Keys;
             Require(candidates.ToHashSet().SetEquals(ledger.Candidates.Keys), $"the candidates of {name} do not follow from the commands");
+            if (HasRunningCandidate(ledger))
+            {
+                ledger.LastClaimedAtIndex = _index;
+            }
         }
     }
 
@@ -83,7 +87,15 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         var state = World.Processes.MaxBy(process => process.State.Index)!.State;
         foreach (var (name, ledger) in _elections)
         {
-            Require(!ledger.IsAbandoned || ledger.IsPaused || ledger.HasOverride, $"{name} still exists, although its last candidate left");
+            var awaitsOperator = HasRequestAfterFailure(state.Elections[name]);
+            if (ledger.IsAbandoned && awaitsOperator)
+            {
+                World.Coverage.Mark("kept for an operator");
+            }
+
+            Require(
+                !ledger.IsAbandoned || ledger.IsPaused || ledger.HasOverride || awaitsOperator,
+                $"{name} still exists, although its last candidate left");
         }
 
         foreach (var process in World.AllHosts.Select(host => host.Process).OfType<MemberProcess>())
@@ -97,12 +109,60 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
             foreach (var name in joined)
             {
                 Require(process.Session.IsSettled(name), $"the join of {name} by {member} never completes");
-                Require(World.Processes.Any(other => other.Leaderships.IsHeld(name, out _)), $"{name} has no leader");
+                Require(
+                    state.Elections[name].Request is not null || World.Processes.Any(other => other.Leaderships.IsHeld(name, out _)),
+                    $"{name} has no leader");
+            }
+
+            foreach (var (name, ledger) in _elections.Where(pair => !pair.Value.IsAbandoned && !HasRunningCandidate(pair.Value)))
+            {
+                Require(process.Application.CompleteSince is null, $"{name} is an orphan, although the complete list lacks it");
+                Require(
+                    process.Application.LeftAtIndex.GetValueOrDefault(name) <= ledger.LastClaimedAtIndex,
+                    $"{member} left {name} when it had no running candidate, but the leave was lost");
             }
         }
     }
 
     private static bool IsInGroup(string election) => election.Contains('~', StringComparison.Ordinal);
+
+    private static bool HasRequestAfterFailure(ElectionState election) =>
+        election is { Request: not null, Cause: not (VacancyCause.FirstElection or VacancyCause.HandedOver or VacancyCause.Goodbye) };
+
+    private static ClusterState StateAfter(MemberProcess coordinator, IEnumerable<Command> commands)
+    {
+        var entry = new LogEntry(coordinator.Host.Member, DateTimeOffset.UnixEpoch, [.. commands]);
+        return StateMachine.Apply(coordinator.State, coordinator.State.Index + 1, raftTerm: 0, entry).State;
+    }
+
+    /// <summary>A candidate that died before the coordinator took office must not keep the election from disappearing.</summary>
+    private void CheckOthers(MemberProcess coordinator, ClusterState state, Command.LeaveElections leave)
+    {
+        foreach (var name in leave.Elections)
+        {
+            var others = state.Elections[name].Candidates.Values.Where(other => other.Member != leave.Id.Member && state.IsLive(other));
+            var lastDeath = others.Max(other => (long?)_diedAt.GetValueOrDefault(other.Process, long.MaxValue));
+            Require(
+                lastDeath is null || lastDeath >= coordinator.CoordinatesSince,
+                $"{leave.Id.Member} leaves {name} to candidates that are dead, but still have a session");
+        }
+    }
+
+    /// <summary>A declaration leaves the keys of an earlier process at once, and a complete list leaves orphans after a delay.</summary>
+    private bool MayLeaveUnjoined(MemberProcess process, string name)
+    {
+        if (process.Application.HasDeclared && _everRegistered.Contains((process.Host.Member, name)))
+        {
+            return true;
+        }
+
+        // Half of the delay leaves room for any clock drift.
+        return process.Application.CompleteSince is { } since
+            && World.Scheduler.Now - Math.Max(since, _firstCreatedAt[name]) >= WorldSettings.OrphanDelay.TotalMicroseconds / 2;
+    }
+
+    private bool HasRunningCandidate(Ledger ledger) =>
+        ledger.Candidates.Any(candidate => _sessions.GetValueOrDefault(candidate.Key)?.Process == candidate.Value);
 
     private void Follow(Command command)
     {
@@ -124,6 +184,9 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
                     Require(_format == 4, $"{name} is joined in data format {_format}");
                     var ledger = _elections[name] = _elections.GetValueOrDefault(name) ?? new Ledger();
                     (ledger.Candidates[join.Id.Member], ledger.IsAbandoned) = (_sessions[join.Id.Member].Process, false);
+                    ledger.LastClaimedAtIndex = _index;
+                    _firstCreatedAt.TryAdd(name, World.Scheduler.Now);
+                    _everRegistered.Add((join.Id.Member, name));
                 }
 
                 break;
@@ -168,7 +231,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
     {
         if (_elections.TryGetValue(name, out var ledger)
             && ledger.Candidates.Remove(session.Id.Member)
-            && !ledger.Candidates.Any(other => _sessions.GetValueOrDefault(other.Key)?.Process == other.Value))
+            && !HasRunningCandidate(ledger))
         {
             World.Coverage.Mark(ledger.Candidates.Count > 0 ? "left while the other candidates were down" : "left by the last candidate");
             ledger.Candidates.Clear();
@@ -199,6 +262,9 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         public Dictionary<string, Guid> Candidates { get; } = [];
 
         public string? Leader { get; set; }
+
+        /// <summary>The last entry in or after which the election had a running candidate.</summary>
+        public long LastClaimedAtIndex { get; set; }
 
         public bool IsAbandoned { get; set; }
 

@@ -10,26 +10,39 @@ internal sealed class Application(MemberProcess process, Prng random)
     /// <summary>The elections of the group that this process wants to lead.</summary>
     public SortedSet<string> Joined { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The elections that this process has left at any time.</summary>
-    public HashSet<string> EverLeft { get; } = [];
+    /// <summary>The elections that this process has left at any time, with the index that it had applied at the latest leave.</summary>
+    public Dictionary<string, long> LeftAtIndex { get; } = [];
 
     /// <summary>Whether it has declared its keys, and thereby left all others.</summary>
     public bool HasDeclared { get; private set; }
 
+    /// <summary>When it first declared the complete list of the group, or null.</summary>
+    public long? CompleteSince { get; private set; }
+
     private World World => process.World;
 
     /// <summary>Joins the elections, and leaves all others of the group.</summary>
-    public void Follow(IReadOnlyCollection<string> wanted, string? declaredGroup)
+    public void Follow(string group, IEnumerable<Registration> registrations, KeyList list, TimeSpan now)
     {
-        string[] left = [.. Joined.Except(wanted)];
-        Joined.ExceptWith(left);
-        EverLeft.UnionWith(left);
+        Registration[] wanted = [.. registrations.Select(registration => registration with { IsDeclared = list != KeyList.None })];
+        string[] left = [.. Joined.Except(wanted.Select(registration => registration.Election))];
+        foreach (var name in left)
+        {
+            Joined.Remove(name);
+            LeftAtIndex[name] = process.State.Index;
+        }
+
         process.Session.Leave(left);
-        process.Session.Join([.. wanted.Where(Joined.Add).Select(name => new Registration(name, 0, PromotionPolicy.Automatic))]);
-        if (declaredGroup is not null)
+        process.Session.Join([.. wanted.Where(registration => Joined.Add(registration.Election))]);
+        if (list == KeyList.Complete)
+        {
+            CompleteSince ??= World.Scheduler.Now;
+        }
+
+        if (list != KeyList.None)
         {
             HasDeclared = true;
-            process.Session.Declare(declaredGroup);
+            process.Session.Declare(group, isComplete: list == KeyList.Complete, now);
         }
     }
 

@@ -288,6 +288,7 @@ internal sealed class World
         IsJoined = host.IsJoined,
         CanVote = host.CanVote,
         ManyLeaderships = Settings.CommandsPerEntry,
+        MaxCandidaciesInFlight = Settings.CandidaciesInFlight,
         Registrations = Settings.IsWitness(host.Id)
             ? []
             : [.. Enumerable.Range(1, Settings.Elections)
@@ -317,6 +318,7 @@ internal sealed class World
         },
         ConfirmCrashes = Settings.ConfirmCrashes && host.CanVote,
         HandOverTimeout = WorldSettings.HandOverTimeout,
+        OrphanDelay = WorldSettings.OrphanDelay,
         ResignationQuarantine = TimeSpan.FromMilliseconds(QuarantineMs),
     };
 

@@ -25,6 +25,12 @@ internal sealed record WorldSettings
     /// <summary>Whether the applications join and leave the elections of a group.</summary>
     public bool HasGroup { get; init; }
 
+    /// <summary>How many joins and leaves a member may have in flight.</summary>
+    public int CandidaciesInFlight { get; init; } = 1_000;
+
+    /// <summary>How long a complete list must lack a key before the orphan is retired.</summary>
+    public static TimeSpan OrphanDelay => TimeSpan.FromSeconds(2);
+
     /// <summary>The number of elections. Every member except the witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 

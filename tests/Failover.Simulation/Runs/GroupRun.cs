@@ -6,7 +6,8 @@ namespace Failover.Simulation.Runs;
 
 /// <summary>
 /// Under the usual faults, tenants are added to a database and dropped from it. Each application polls the database at its own pace, and
-/// joins and leaves accordingly, while an operator pauses tenants and overrides their policies.
+/// joins and leaves accordingly, while an operator pauses tenants and overrides their policies. Some tenants need approvals, which no
+/// operator gives.
 /// </summary>
 internal static class GroupRun
 {
@@ -14,16 +15,29 @@ internal static class GroupRun
     private const long Timeout = 12_000_000;
 
     private static readonly string[] Tenants = [.. Enumerable.Range(1, 6).Select(key => new ElectionKey(Group, $"{key}").Election)];
+    private static readonly PromotionPolicy Approved = new() { Name = PromotionPolicy.OperatorApprovedName };
 
     /// <summary>Returns the violated invariant, or null.</summary>
     public static InvariantViolation? Run(ulong seed, Coverage coverage)
     {
         var random = new Prng(seed);
-        var settings = WorldSettings.Draw(random) with { HasGroup = true, Witness = -1, Joined = (int)(seed % 3) };
+        var settings = WorldSettings.Draw(random) with
+        {
+            HasGroup = true,
+            Witness = -1,
+            Joined = (int)(seed % 3),
+            CandidaciesInFlight = seed % 5 == 0 ? 3 : 1_000,
+        };
+        var list = (seed % 4) switch
+        {
+            0 => KeyList.Complete,
+            2 => KeyList.Declared,
+            _ => KeyList.None,
+        };
         var world = new World(settings, ~seed, coverage, trace: false);
         try
         {
-            Run(world, new FaultInjector(world, FaultPlan.Draw(settings, random)), declares: seed % 2 == 0);
+            Run(world, new FaultInjector(world, FaultPlan.Draw(settings, random)), list);
             return null;
         }
         catch (InvariantViolation violation)
@@ -32,7 +46,7 @@ internal static class GroupRun
         }
     }
 
-    private static void Run(World world, FaultInjector injector, bool declares)
+    private static void Run(World world, FaultInjector injector, KeyList list)
     {
         var random = world.Random;
         SortedSet<string> database = new(StringComparer.Ordinal);
@@ -41,7 +55,7 @@ internal static class GroupRun
             world.Scheduler.At(random.Between(0, 500_000), () => world.StartProcess(host));
             for (var at = 0L; at < FaultPlan.HealsAt + (Timeout / 2); at += random.Between(1_000, 500_000))
             {
-                world.Scheduler.At(at, () => Poll(host.Process, [.. database], declares));
+                world.Scheduler.At(at, () => Poll(host.Process, [.. database], list));
             }
         }
 
@@ -69,7 +83,7 @@ internal static class GroupRun
         world.Scheduler.RunUntil(FaultPlan.HealsAt);
         injector.Heal();
         world.Scheduler.RunUntil(FaultPlan.HealsAt + (Timeout / 2));
-        UndoQuickly(world, database, declares);
+        UndoQuickly(world, database, list);
         world.Scheduler.RunUntil(world.Scheduler.Now + (Timeout / 2));
         world.History.Finish();
     }
@@ -78,7 +92,7 @@ internal static class GroupRun
     /// Joins and leaves are undone while their entries are applied late and their proposals time out. This is the last fault, because a
     /// member that reconnects sends everything again, which would hide a lost message.
     /// </summary>
-    private static void UndoQuickly(World world, SortedSet<string> database, bool declares)
+    private static void UndoQuickly(World world, SortedSet<string> database, KeyList list)
     {
         var (random, scheduler, raft) = (world.Random, world.Scheduler, world.Raft);
         string[] kept = [.. Enumerable.Range(0, 3).Select(key => new ElectionKey(Group, $"kept-{key}").Election)];
@@ -100,7 +114,7 @@ internal static class GroupRun
             database.SymmetricExceptWith(tenants);
             foreach (var host in world.AllHosts)
             {
-                Poll(host.Process, [.. database], declares);
+                Poll(host.Process, [.. database], list);
             }
 
             scheduler.RunUntil(scheduler.Now + wait);
@@ -116,8 +130,10 @@ internal static class GroupRun
         }
     }
 
-    private static void Poll(MemberProcess? process, string[] tenants, bool declares) =>
-        process?.Post(_ => process.Application.Follow(tenants, declares ? Group : null));
+    private static void Poll(MemberProcess? process, string[] tenants, KeyList list) =>
+        process?.Post(now => process.Application.Follow(Group, tenants.Select(Register), list, now));
+
+    private static Registration Register(string tenant) => new(tenant, 0, tenant[^1] is '5' or '6' ? Approved : PromotionPolicy.Automatic);
 
     private static OperatorCommand DrawCommand(Prng random, OperatorNote by) => random.Below(3) switch
     {

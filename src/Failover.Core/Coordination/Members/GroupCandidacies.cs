@@ -14,6 +14,12 @@ internal sealed class GroupCandidacies(
 {
     private readonly Dictionary<SessionId, Pending> _sessions = [];
 
+    /// <summary>Whether a connected member has not sent all its registrations yet.</summary>
+    private bool _isAnyRegistering;
+
+    /// <summary>Whether to propose that the election disappears.</summary>
+    public static bool MayRetire(ElectionState election) => GroupRules.IsObsolete(election) && !GroupRules.AwaitsOperator(election);
+
     /// <summary>Passes on a member's registrations, except those that must wait for the data format.</summary>
     public void Register(SessionId session, IEnumerable<Registration> registrations)
     {
@@ -50,26 +56,31 @@ internal sealed class GroupCandidacies(
         }
     }
 
-    /// <summary>Whether a candidate's leave is not in the entry being planned yet. Promoting that member would be pointless.</summary>
-    public bool DelaysVacancy(ElectionState election) => election.IsVacant
-        && _sessions.Any(own => election.Candidates.ContainsKey(own.Key.Member) && own.Value.Leaves.Contains(election.Name));
+    /// <summary>
+    /// Whether a candidate's leave is not in the entry being planned yet, so that promoting it would be pointless, or whether a member that
+    /// has reconnected may still claim an abandoned election.
+    /// </summary>
+    public bool DelaysVacancy(ElectionState election)
+    {
+        if (election.IsAbandoned)
+        {
+            return _isAnyRegistering && MayRetire(election);
+        }
+
+        return election.IsVacant
+            && _sessions.Any(own => election.Candidates.ContainsKey(own.Key.Member) && own.Value.Leaves.Contains(election.Name));
+    }
 
     public void Record(EntryPlan plan)
     {
+        _isAnyRegistering = context.Links.Accepted.Any(link => !link.HasRegistered && plan.State.IsOpen(link.Id));
         var share = Math.Max(1, MemberReports.RegistrationsPerEntry / Math.Max(1, _sessions.Count));
         foreach (var (session, own) in _sessions)
         {
             if (plan.State.IsOpen(session))
             {
                 RecordJoins(plan, session, own);
-
-                // A leave is kept until it is committed, so that a failed proposal loses none.
-                own.Leaves.RemoveWhere(election => !GroupRules.CanLeave(context.State, election, session.Member));
-                ImmutableArray<string> due = [.. own.Leaves.Where(election => !IsPremature(plan.State, session, election)).Take(share)];
-                if (due.Length > 0)
-                {
-                    plan.Add(new Command.LeaveElections(session, due));
-                }
+                RecordLeaves(plan, session, own, share);
             }
 
             if (!context.State.IsOpen(session) || own.Joins.Count + own.Leaves.Count + own.Rejected.Count == 0)
@@ -81,13 +92,43 @@ internal sealed class GroupCandidacies(
 
     private Pending Of(SessionId session) => _sessions[session] = _sessions.GetValueOrDefault(session) ?? new Pending();
 
+    private static bool HasEffect(ClusterState state, SessionId session, string election) =>
+        GroupRules.CanLeave(state, election, session.Member) || GroupRules.IsUnclaimed(state, election);
+
+    private void RecordLeaves(EntryPlan plan, SessionId session, Pending own, int max)
+    {
+        // A leave is kept until it is committed, so that a failed proposal loses none.
+        own.Leaves.RemoveWhere(name => !HasEffect(context.State, session, name) && !IsPremature(context.State, session, name));
+        var state = plan.State;
+        ImmutableArray<string> due =
+            [.. own.Leaves.Where(name => HasEffect(state, session, name) && !IsPremature(state, session, name)).Take(max)];
+        if (due.IsEmpty)
+        {
+            return;
+        }
+
+        // Only a candidate's leave abandons an election. Both commands are in one entry, so the member cannot be promoted in between.
+        ImmutableArray<Registration> unclaimed =
+        [
+            .. due.Where(name => !GroupRules.CanLeave(state, name, session.Member))
+                .Select(name => new Registration(name, Priority: 0, state.Elections[name].Policy)),
+        ];
+        if (!unclaimed.IsEmpty)
+        {
+            plan.Add(new Command.Register(session, unclaimed));
+        }
+
+        plan.Add(new Command.LeaveElections(session, due));
+    }
+
     /// <summary>
     /// Whether all other candidates with a session seem to have crashed or to be stopping. The leave then waits for their sessions to end,
     /// so that it counts as the last one, as it is in real time. No handover is delayed, because none of them could be promoted.
     /// </summary>
     private bool IsPremature(ClusterState state, SessionId session, string election)
     {
-        var others = state.Elections[election].Candidates.Values.Where(other => other.Member != session.Member && state.IsLive(other));
+        var all = state.Elections.GetValueOrDefault(election)?.Candidates.Values ?? [];
+        var others = all.Where(other => other.Member != session.Member && state.IsLive(other));
         return others.Any() && others.All(other => candidates.WhyUnavailable(state.SessionOf(other.Member)!.Id) is not null);
     }
 

@@ -6,7 +6,7 @@ using Failover.Shared;
 namespace Failover.Coordination.Members;
 
 /// <summary>Buffers the registrations and health reports that members have sent but that are not in the log yet.</summary>
-internal sealed class MemberReports(TermContext context, NameIndex names, RegistrationRejections rejections)
+internal sealed class MemberReports(TermContext context, NameIndex names, RegistrationRejections rejections, Timers timers)
 {
     /// <summary>
     /// The maximum number of registrations per entry, across all sessions. No renewal is confirmed while an entry is planned or applied, so
@@ -157,9 +157,25 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
         own.EndProposal(planned => !IsRegistered(plan.State.Elections.GetValueOrDefault(planned.Election), session, planned));
         while (!plan.IsFull && TakeMissing(plan.State, session, own, Math.Min(max, RegistrationsPerCommand)) is [_, ..] batch)
         {
-            plan.Add(new Command.Register(session.Id, [.. batch]));
-            batch.ForEach(own.Planned);
+            foreach (var registration in batch)
+            {
+                own.Planned(registration);
+                AwaitCandidates(plan.State, registration);
+            }
+
+            plan.Add(new Command.Register(session.Id, [.. batch.Select(registration => registration with { IsDeclared = false })]));
             max -= batch.Count;
+        }
+    }
+
+    /// <summary>Starts the wait of a new declared key that will not be balanced, because the first member would keep all of them.</summary>
+    private void AwaitCandidates(ClusterState state, Registration registration)
+    {
+        if (registration.IsDeclared
+            && ApprovalRules.MayRequireApproval(registration.Policy)
+            && !state.Elections.ContainsKey(registration.Election))
+        {
+            timers.Start(new TimerKey(TimerKind.FirstLeader, registration.Election), context.Settings.FirstPartitionWait);
         }
     }
 

@@ -239,7 +239,8 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private void Accept(Link link)
     {
         link.IsAccepted = true;
-        context.Send(link, new SessionMessage.Welcome(link.Id) { MaxFormat = DataFormat.Latest });
+        var orphanDelayMs = (int)context.Settings.OrphanDelay.TotalMilliseconds;
+        context.Send(link, new SessionMessage.Welcome(link.Id) { MaxFormat = DataFormat.Latest, OrphanDelayMs = orphanDelayMs });
     }
 
     private void Reject(Link link, string reason)

@@ -24,6 +24,8 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         return command switch
         {
             OperatorCommand.SetPolicy c when c.Policy.InFormat(state.Format) != c.Policy => SetPolicyInFormat3(state, c),
+            OperatorCommand.Reject c when GroupRules.MustKeepRequest(state.Elections[c.Election]) =>
+                [Refuse(c, OperatorOutcome.Conflict, $"{c.Election} has no candidate to reject; remove it if its key is obsolete")],
             _ when command.ForLog() is { } known => [known],
             OperatorCommand.Approve c => Approve(state, c) is { } approval ? [approval] : [],
             OperatorCommand.PromoteMember c => Promote(state, c),

@@ -115,8 +115,13 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     {
         var isPartition = state.FindPartition(election.Name) is not null;
 
-        // A new election of a group gets a leader at once, because its application is waiting. Balancing evens out the result.
+        // A new election of a group gets a leader at once, unless the registration that created it started a wait.
         var isInGroup = NameSyntax.GroupOf(election.Name) is not null;
+        if (isInGroup && election.Term == 0 && timers.IsRunning(TimerKey.FirstLeader(election)) && !AreAllVoters(ranking))
+        {
+            return true;
+        }
+
         if (election.Term > 0 || isInGroup)
         {
             return candidates.AwaitsReconnections(state, election) || ((isPartition || isInGroup) && IsRestarting(election, ranking));
@@ -287,7 +292,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         var missing = CountText.Of(request.ApprovalsNeeded - given, "more approval");
         _waiting[election.Name] = $"request {request.Number} is waiting for {missing}: {request.Why}";
         if (election.Policy.RequestTimeoutMs is { } timeout && request is { IsEscalated: false, IsTimedOut: false }
-            && committed.PolicyRevision == election.PolicyRevision)
+            && committed.PolicyRevision == election.PolicyRevision
+            && !(election.Policy.OnRequestTimeout == RequestTimeoutAction.Withdraw && GroupRules.MustKeepRequest(election)))
         {
             timers.Start(TimerKey.Request(election, request), TimeSpan.FromMilliseconds(timeout));
             if (timers.HasElapsed(TimerKey.Request(election, request)))

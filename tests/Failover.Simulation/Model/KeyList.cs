@@ -1,0 +1,14 @@
+namespace Failover.Simulation.Model;
+
+/// <summary>How an application passes its keys to the library.</summary>
+internal enum KeyList
+{
+    /// <summary>It joins and leaves single keys.</summary>
+    None,
+
+    /// <summary>It declares the keys of its member.</summary>
+    Declared,
+
+    /// <summary>It declares the keys of the whole group.</summary>
+    Complete,
+}
