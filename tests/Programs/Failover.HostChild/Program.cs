@@ -13,6 +13,11 @@ if (args is ["worker", .. var rest])
     return await Worker.RunAsync(rest);
 }
 
+if (args is ["burst", .. var settings])
+{
+    return await BurstHost.RunAsync(settings);
+}
+
 // A small application for the tests to signal and to starve. Its arguments are settings, such as --Failover:DataDirectory=PATH.
 // With --Tenants=COUNT it runs one election per tenant instead.
 var builder = Host.CreateApplicationBuilder(args);

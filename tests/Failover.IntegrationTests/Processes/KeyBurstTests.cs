@@ -1,0 +1,142 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Globalization;
+using Failover.Testing;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>Three replicas at default timings join and leave a large group at once. The test requires an otherwise idle machine.</summary>
+[Collection<MemberProcesses>]
+public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
+{
+    private static readonly string[] Replicas = ["n1", "n2", "n3"];
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    /// <summary>Restores the runtime's default, which the collection raises for short-lived processes.</summary>
+    private static readonly ProcessSurroundings Optimizing =
+        new() { Environment = new Dictionary<string, string> { ["DOTNET_TC_CallCountThreshold"] = "1e" } };
+
+    private readonly TempDirectory _directory = new();
+    private readonly Dictionary<string, ReservedPort> _voters = [];
+    private readonly Dictionary<string, MemberProcess> _members = [];
+    private readonly ConcurrentDictionary<string, Report> _reports = [];
+    private readonly ConcurrentQueue<string> _log = [];
+    private volatile int _elections;
+
+    [MoreFact]
+    public Task Voters_join_and_leave_10000_keys_without_losing_a_lease() => RunAsync(10_000, voters: Replicas);
+
+    [MoreFact]
+    public Task Voters_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: Replicas);
+
+    [MoreFact]
+    public Task Non_voting_members_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: ["voter"]);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var member in _members.Values)
+        {
+            await member.DisposeAsync();
+        }
+
+        foreach (var port in _voters.Values)
+        {
+            port.Dispose();
+        }
+
+        _directory.Dispose();
+    }
+
+    private async Task RunAsync(int keys, string[] voters)
+    {
+        foreach (var voter in voters)
+        {
+            _voters[voter] = new ReservedPort();
+        }
+
+        foreach (var member in voters.Union(Replicas))
+        {
+            Start(member);
+        }
+
+        await Eventually.TrueAsync(() => _reports.Values.Count(report => report.Began > report.Lost) == _members.Count, Describe);
+
+        // The members' warm-up would compete with the burst.
+        await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System, TestContext.Current.CancellationToken);
+        var lostAtStart = _reports.Values.Sum(report => report.Lost);
+
+        await SetKeysAsync(keys);
+        await SetKeysAsync(0);
+        await Eventually.TrueAsync("the elections have disappeared", async () =>
+        {
+            await _members["n1"].WriteLineAsync("count");
+            await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, TestContext.Current.CancellationToken);
+            return _elections == _members.Count;
+        });
+
+        var lost = _reports.Values.Sum(report => report.Lost) - lostAtStart;
+        output.WriteLine($"Unrelated leaderships lost: {lost}. {Describe()}");
+        Assert.True(lost == 0, Describe());
+    }
+
+    private async Task SetKeysAsync(int keys)
+    {
+        var started = Stopwatch.GetTimestamp();
+        await Task.WhenAll(Replicas.Select(name => _members[name].WriteLineAsync($"{keys}")));
+        while (_reports.Values.Sum(report => report.Serving) != keys)
+        {
+            Assert.True(Stopwatch.GetElapsedTime(started) < Limit, Describe());
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+
+        var shares = string.Join(", ", Replicas.Select(name => _reports[name].Serving));
+        output.WriteLine($"{keys} keys are served after {Stopwatch.GetElapsedTime(started).TotalSeconds:F1} s: {shares}");
+    }
+
+    private string Describe() => string.Join('\n', [.. _reports.Select(report => $"{report.Key}: {report.Value}"), .. _log.Take(50)]);
+
+    private void Start(string name)
+    {
+        string[] role = _voters.ContainsKey(name)
+            ?
+            [
+                $"--Failover:DataDirectory={Path.Combine(_directory.FullName, name)}",
+                .. _voters.Select(voter => $"--Failover:Members:{voter.Key}=127.0.0.1:{voter.Value.Number}"),
+            ]
+            : [$"--Failover:Join=127.0.0.1:{_voters.Values.First().Number}"];
+        _members[name] = MemberProcess.Start(
+            name,
+            Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll"),
+            [
+                "burst",
+                "--Logging:LogLevel:Default=Warning",
+                "--Logging:Console:FormatterName=systemd",
+                "--Failover:WarmUp=true",
+                $"--Failover:Member={name}",
+                .. role,
+            ],
+            line => Read(name, line),
+            Optimizing);
+    }
+
+    private void Read(string member, string line)
+    {
+        switch (line.Split(' '))
+        {
+            case ["serving", var serving, var began, var lost]:
+                _reports[member] = new Report(Parse(serving), Parse(began), Parse(lost));
+                break;
+            case ["elections", var count]:
+                _elections = Parse(count);
+                break;
+            default:
+                _log.Enqueue($"{member}: {line}");
+                break;
+        }
+
+        static int Parse(string number) => int.Parse(number, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>How many keys a member serves, and how many leaderships of its dedicated election have begun and ended.</summary>
+    private sealed record Report(int Serving, int Began, int Lost);
+}
