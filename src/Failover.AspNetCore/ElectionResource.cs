@@ -1,3 +1,4 @@
+using Failover.Shared;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Failover.AspNetCore;
@@ -16,7 +17,7 @@ namespace Failover.AspNetCore;
 /// {
 ///     protected override Task HandleRequirementAsync(AuthorizationHandlerContext context, OwnTeam requirement, ElectionResource resource)
 ///     {
-///         if (context.User.HasClaim("team", resource.Name.Split('-')[0]))
+///         if (context.User.HasClaim("team", (resource.Group ?? resource.Name).Split('-')[0]))
 ///         {
 ///             context.Succeed(requirement);
 ///         }
@@ -29,6 +30,15 @@ namespace Failover.AspNetCore;
 /// <param name="name">The election's name.</param>
 public sealed class ElectionResource(string name)
 {
-    /// <summary>The election's name.</summary>
+    /// <summary>The election's name. In a group, it contains the key in an encoded form; use <see cref="Key"/> instead.</summary>
     public string Name { get; } = name;
+
+    /// <summary>The election's group in lower case, or null if it belongs to none.</summary>
+    public string? Group => NameSyntax.GroupOf(Name);
+
+    /// <summary>
+    /// The election's key, exactly as the application passed it. Null outside a group, and if the key is too long to be stored. To
+    /// recognize any key, compare <see cref="Name"/> with <see cref="ElectionKey.Election"/>.
+    /// </summary>
+    public string? Key => ElectionNames.KeyOf(Name);
 }

@@ -157,14 +157,31 @@ internal static class OperatorsHttpSnippets
         // end-snippet
     }
 
+    // begin-snippet: owntenant
+    internal sealed class OwnTenant : AuthorizationHandler<OwnTenant, ElectionResource>, IAuthorizationRequirement
+    {
+        protected override Task HandleRequirementAsync(
+            AuthorizationHandlerContext context, OwnTenant requirement, ElectionResource resource)
+        {
+            // The claim tenant=Acme grants only the key "Acme" of the group "tenant".
+            if (resource is { Group: "tenant", Key: { } key } && context.User.HasClaim("tenant", key))
+            {
+                context.Succeed(requirement);
+            }
+
+            return Task.CompletedTask;
+        }
+    }
+    // end-snippet
+
     // begin-snippet: ownteam
     internal sealed class OwnTeam : AuthorizationHandler<OwnTeam, ElectionResource>, IAuthorizationRequirement
     {
         protected override Task HandleRequirementAsync(
             AuthorizationHandlerContext context, OwnTeam requirement, ElectionResource resource)
         {
-            // "orders" and "orders-mail" belong to those who have the claim team=orders.
-            if (context.User.HasClaim("team", resource.Name.Split('-')[0]))
+            // The claim team=orders grants "orders", "orders-mail" and every key of a group with such a name.
+            if (context.User.HasClaim("team", (resource.Group ?? resource.Name).Split('-')[0]))
             {
                 context.Succeed(requirement);
             }
