@@ -143,7 +143,8 @@ internal sealed class FailoverCli
             return error.ExitCode;
         }
 
-        printer.ErrorLine(Piece.Bad("failover: "), error.Outcome is null ? error.Message : DisplayText.Of(error.Message));
+        var message = error.Outcome is null ? error.Message : DisplayText.WithKeys(error.Message);
+        printer.ErrorLine(Piece.Bad("failover: "), message);
         foreach (var next in error.Next)
         {
             printer.ErrorLine(["  ", .. Advice.PiecesOf(next)]);

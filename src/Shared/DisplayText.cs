@@ -19,6 +19,10 @@ internal static class DisplayText
     public static string? Of(string? recorded) =>
         recorded is null ? null : recorded.EndsWith('.') ? $"{Reword(recorded[..^1], MaxDepth)}." : Reword(recorded, MaxDepth);
 
+    /// <summary>Rewords a message for an operator, and shows the keys of the elections in it. Logs keep the stored names.</summary>
+    [return: NotNullIfNotNull(nameof(recorded))]
+    public static string? WithKeys(string? recorded) => recorded is null ? null : ElectionNames.DisplayIn(Of(recorded));
+
     /// <summary>Describes what a record is about, for example <c>handover started</c>.</summary>
     public static string Action(AuditRecord record) => record.Verb switch
     {
@@ -36,7 +40,7 @@ internal static class DisplayText
     {
         // The cluster's own reason moves to the detail if the operator gave one.
         var isOperators = record.Actor is not (null or "settings") && (record.Detail is not null || !record.Refused);
-        var reason = isOperators ? record.Reason : Of(record.Reason);
+        var reason = isOperators ? record.Reason : WithKeys(record.Reason);
         string?[] why = record.Cause switch
         {
             null => [reason],
@@ -45,7 +49,7 @@ internal static class DisplayText
             { } cause when record.Verb == AuditVerbs.Promoted => [VacancyText.Before(cause, record.VacantMs), reason],
             { } cause => [VacancyText.WhileVacant(cause), reason],
         };
-        return string.Join("; ", why.Append(record.Detail == record.Reason ? null : Of(record.Detail)).OfType<string>());
+        return string.Join("; ", why.Append(record.Detail == record.Reason ? null : WithKeys(record.Detail)).OfType<string>());
     }
 
     /// <summary>Describes an ongoing vacancy by its cause and the reason that was recorded when it began.</summary>

@@ -1,15 +1,17 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Text.Unicode;
 
 namespace Failover.Shared;
 
 /// <summary>Recovers the key from the stored name of a group's election, and presents that name to people.</summary>
-internal static class ElectionNames
+internal static partial class ElectionNames
 {
     private const string HashPrefix = "__";
     private const int HashLength = 64;
     private const int ShownHashLength = 12;
+    private const int MaxGroupsListed = 5;
 
     /// <summary>Compares names as a user means them: case is ignored before the <c>~</c>, but never in a key.</summary>
     public static IEqualityComparer<string> Comparer { get; } = EqualityComparer<string>.Create(
@@ -73,6 +75,38 @@ internal static class ElectionNames
         return isHashed ? $"{group}[#{encoded.Slice(HashPrefix.Length, ShownHashLength)}]" : election;
     }
 
+    /// <summary>Applies <see cref="Display"/> to the names in a message, except those that are quoted or part of a command.</summary>
+    public static string DisplayIn(string message) => message.Contains(NameSyntax.GroupSeparator, StringComparison.Ordinal)
+        ? NameOrCommand().Replace(message, match => match.Groups["name"].Success ? Display(match.Value) : match.Value)
+        : message;
+
+    /// <summary>Names the probable cause of an unknown name, as a clause without final punctuation; null if none is apparent.</summary>
+    public static string? Hint(string typed, IEnumerable<string> elections)
+    {
+        string[] grouped = [.. elections.Where(election => election.Contains(NameSyntax.GroupSeparator, StringComparison.Ordinal))];
+        if (FindByKey(typed, grouped) is { } meant)
+        {
+            return KeyHint(meant);
+        }
+
+        var example = grouped.FirstOrDefault(name => typed.Equals(NameSyntax.GroupOf(name), StringComparison.OrdinalIgnoreCase));
+        if (example is not null)
+        {
+            return $"'{typed}' is an election group, so specify one of its elections, such as '{example}'";
+        }
+
+        string[] groups = [.. grouped.Select(NameSyntax.GroupOf).OfType<string>().Distinct()];
+        if (NameSyntax.GroupOf(typed) is not { } group
+            || !NameSyntax.IsValid(group)
+            || groups.Contains(group, StringComparer.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        var others = groups.Length == 0 ? "" : $" (known groups: {string.Join(", ", groups.Take(MaxGroupsListed))})";
+        return $"the group '{group}' is misspelt, or no member has joined any of its keys{others}";
+    }
+
     /// <summary>
     /// Finds the election that an unknown name probably means: the name is a key, <c>GROUP~KEY</c>, or a copy of <see cref="Display"/>.
     /// The result is only for a hint, because a command must never act on a guess.
@@ -91,7 +125,7 @@ internal static class ElectionNames
             if (!meanings.TryGetValue(group, out var names))
             {
                 var hasGroup = string.Equals(NameSyntax.GroupOf(typed), group, StringComparison.OrdinalIgnoreCase);
-                names = meanings[group] = [NameOf(group, typed), hasGroup ? NameOf(group, KeyPart(typed).ToString()) : null];
+                names = meanings[group] = [NameOf(group, typed), hasGroup ? ReadAsKey(typed) : null];
             }
 
             if (names.Contains(election) || (isDisplay && WithoutQuotes(Display(election)) == WithoutQuotes(typed)))
@@ -118,6 +152,20 @@ internal static class ElectionNames
             return null;
         }
     }
+
+    /// <summary>Returns the stored name if the text after the <c>~</c> is read as a key, or null if it cannot be one.</summary>
+    public static string? ReadAsKey(string typed) =>
+        NameSyntax.GroupOf(typed) is { } group ? NameOf(group, KeyPart(typed).ToString()) : null;
+
+    /// <summary>Also matches commands and displayed keys, so that they are skipped. A dot that ends a sentence is not in a name.</summary>
+    [GeneratedRegex(
+        """
+        (?<![\w.~-]) failover [ ] [^;']*
+        | \[" [^"]* "\]
+        | (?<![\w.~'-]) (?<name> (?> [a-z0-9._-]+ ~ [a-z0-9._-]* [a-z0-9-] (\.+ (?= [,:;)] | [ ][a-z(]))? )) (?![\w*?])
+        """,
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex NameOrCommand();
 
     private static ReadOnlySpan<char> KeyPart(ReadOnlySpan<char> name)
     {

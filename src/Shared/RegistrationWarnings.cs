@@ -10,7 +10,7 @@ internal static class RegistrationWarnings
     {
         foreach (var rejection in status.RejectedRegistrations.Take(MaxRejections))
         {
-            yield return rejection.Describe();
+            yield return ElectionNames.DisplayIn(rejection.Describe());
         }
 
         if (status.RejectedRegistrations.Count > MaxRejections)

@@ -10,10 +10,8 @@ namespace Failover.Shared;
 internal sealed record VacancySummary(string? Member, string Text, VacancyObstacle Obstacle, IReadOnlyList<ElectionStatus> Elections)
 {
     public const int MaxLines = 3;
-
-    /// <summary>The reasons that a leader records if it releases an election because it is shutting down.</summary>
-    private static readonly string[] Shutdowns =
-        [.. new[] { "the host is stopping", "the member stops" }.Select(reason => DisplayText.Vacancy(VacancyCause.HandedOver, reason))];
+    public const string Approve = "approve";
+    public const string Resume = "resume";
 
     /// <summary>The <see cref="CauseOf"/> of the elections, or null if the line combines several causes.</summary>
     public string? Cause { get; init; }
@@ -21,8 +19,8 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     /// <summary>The command that addresses the obstacle: <c>approve</c>, <c>resume</c> or <c>explain</c>.</summary>
     public string Command => Obstacle switch
     {
-        VacancyObstacle.Approval => "approve",
-        VacancyObstacle.Pause => "resume",
+        VacancyObstacle.Approval => Approve,
+        VacancyObstacle.Pause => Resume,
         _ => "explain",
     };
 
@@ -64,7 +62,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             VacancyCause.LeaseExpired => $"{member}'s lease expired",
             VacancyCause.Resigned => $"{member} resigned",
             VacancyCause.Goodbye => $"{member} shut down",
-            VacancyCause.HandedOver when IsShutdown(election) => $"{member} shut down",
+            VacancyCause.HandedOver when ReleaseReasons.Of(election) == ReleaseReason.Shutdown => $"{member} shut down",
             VacancyCause.HandedOver when drained.Contains(member) => $"{member} was drained",
             VacancyCause.HandedOver => $"{member} stepped down",
             VacancyCause.Unhealthy => $"{member} became unhealthy",
@@ -73,9 +71,6 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             VacancyCause.Operator => $"{member} was removed by an operator",
             var cause => VacancyText.WhileVacant(cause),
         };
-
-    private static bool IsShutdown(ElectionStatus election) =>
-        Shutdowns.Any(shutdown => election.WhyVacant?.StartsWith(shutdown, StringComparison.Ordinal) == true);
 
     private static VacancySummary Summarize(string? member, string cause, IEnumerable<ElectionStatus> elections)
     {

@@ -126,10 +126,12 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
     public async ValueTask<ProblemException> UnknownAsync(string name)
     {
         const int max = 10;
-        var names = (await StatusAsync()).Elections.Select(election => election.Name).ToArray();
+        var elections = (await StatusAsync()).Elections;
+        string[] names = [.. elections.Select(one => one.Group is { } group ? NameSyntax.AllOf(group) : one.Name).Distinct()];
         var list = names.Length == 0 ? "none yet" : string.Join(", ", names.Take(max)) + (names.Length > max ? " …" : "");
-        return new ProblemException(Problems.Create(
-            StatusCodes.Status404NotFound, $"there is no election '{name}'; there {(names.Length == 1 ? "is" : "are")} {list}") with
+        var advice = ElectionNames.Hint(name, elections.Select(election => election.Name))
+            ?? $"there {(elections.Count == 1 ? "is" : "are")} {list}";
+        return new ProblemException(Problems.Create(StatusCodes.Status404NotFound, $"there is no election '{name}'; {advice}") with
         {
             Election = name,
         });

@@ -13,12 +13,12 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 {
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _disposed = new();
-    private readonly ConcurrentDictionary<string, LeaderTracker> _trackers = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, LeaderTracker> _trackers = new(ElectionNames.Comparer);
     private readonly IFailoverCluster? _cluster = services.GetService<IFailoverCluster>();
     private readonly IFailoverOperations? _operations = services.GetService<IFailoverOperations>();
 
     /// <summary>
-    /// The names of all elections and groups, in any case. Built only if a name is not found as it was given, because it reads every
+    /// The names of all elections and groups, in any case up to the key. Built only if a name is not found as given, because it reads every
     /// election. Null until this member's first session.
     /// </summary>
     private volatile Lazy<HashSet<string>>? _names;
@@ -145,7 +145,7 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
         _names = new(() => status.Elections.Select(election => election.Name)
             .Concat(status.Elections.Select(election => election.Group).OfType<string>().Select(NameSyntax.AllOf))
-            .ToHashSet(StringComparer.OrdinalIgnoreCase));
+            .ToHashSet(ElectionNames.Comparer));
         foreach (var (name, tracker) in _trackers)
         {
             tracker.Refresh();

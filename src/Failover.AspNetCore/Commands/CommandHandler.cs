@@ -69,5 +69,5 @@ internal sealed class CommandHandler(ManagementApi api)
     }
 
     public static OperatorResult WithRequestedWording(HttpContext context, OperatorResult result) =>
-        context.Request.Headers[WordingHeader] == "display" ? result with { Message = DisplayText.Of(result.Message) } : result;
+        context.Request.Headers[WordingHeader] == "display" ? result with { Message = DisplayText.WithKeys(result.Message) } : result;
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Failover.AspNetCore.Access;
+using Failover.AspNetCore.Queries;
 using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Http;
@@ -29,6 +30,7 @@ internal sealed class EventRoute(ManagementApi api)
         [
             new QueryParameter("after", true, $"The record number to start after, if {LastEventId} is absent. Default: new records only."),
             new QueryParameter("only", false, "'changes' replaces all events with 'change', whose data is the log index."),
+            .. StatusExcerpt.Parameters,
         ],
         IsStream = true,
         Handle = HandleAsync,
@@ -36,13 +38,22 @@ internal sealed class EventRoute(ManagementApi api)
 
     private async Task HandleAsync(HttpContext context, Caller caller)
     {
+        RequestValues.CheckQuery(context.Request, [.. Route.Query.Select(parameter => parameter.Name)]);
         var after = ReadPosition(context.Request);
+        var excerpt = StatusExcerpt.Read(context.Request);
         var isChangesOnly = ReadChangesOnly(context.Request);
+
+        // An invalid selector must be reported before the response starts.
+        excerpt.Validate(api.Operations.Status);
         using var slot = _limiter.Acquire(caller);
         using var duration = new CancellationTokenSource(api.Options.EventStreamDuration, api.Clock);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, api.Stopping, duration.Token);
         context.Response.Headers[HeaderNames.ContentType] = "text/event-stream";
-        await using var stream = new EventStream(api, api.ViewFor(caller), context.Response, after) { IsChangesOnly = isChangesOnly };
+        await using var stream = new EventStream(api, api.ViewFor(caller), context.Response, after)
+        {
+            IsChangesOnly = isChangesOnly,
+            Excerpt = excerpt,
+        };
         await stream.RunAsync(ending);
     }
 
@@ -55,7 +66,6 @@ internal sealed class EventRoute(ManagementApi api)
 
     private static long? ReadPosition(HttpRequest request)
     {
-        RequestValues.CheckQuery(request, "after", "only");
         if (request.Headers.TryGetValue(LastEventId, out var values) && values is not [""])
         {
             return values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)

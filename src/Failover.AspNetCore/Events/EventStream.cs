@@ -1,4 +1,5 @@
 using Failover.AspNetCore.Access;
+using Failover.AspNetCore.Queries;
 using Failover.AspNetCore.Routing;
 using Failover.Serialization;
 using Microsoft.AspNetCore.Http;
@@ -23,6 +24,9 @@ internal sealed class EventStream(ManagementApi api, ClusterView view, HttpRespo
 
     /// <summary>Whether the client is only notified of changes, and then reads what it needs.</summary>
     public bool IsChangesOnly { get; init; }
+
+    /// <summary>The part of each status that the client needs.</summary>
+    public required StatusExcerpt Excerpt { get; init; }
 
     /// <summary>Sends events until the source is cancelled or the client disconnects, and then cancels the source.</summary>
     public async Task RunAsync(CancellationTokenSource ending)
@@ -96,7 +100,8 @@ internal sealed class EventStream(ManagementApi api, ClusterView view, HttpRespo
             await SendAsync(cancellationToken);
         }
 
-        _writer.Write("status", _last.Value, await view.FilterAsync(status), FailoverJson.Default.ClusterStatus);
+        var part = Excerpt.Of(await view.FilterAsync(status), cancellationToken);
+        _writer.Write("status", _last.Value, part, FailoverJson.Default.ClusterStatus);
         await SendAsync(cancellationToken);
     }
 

@@ -5,6 +5,7 @@ using Failover.AspNetCore.Overviews;
 using Failover.AspNetCore.Responses;
 using Failover.Audit;
 using Failover.Serialization;
+using Failover.Shared;
 
 namespace Failover.AspNetCore.OpenApi;
 
@@ -52,7 +53,7 @@ internal sealed class SchemaRegistry
 
         // A placeholder stops the recursion if a property refers back to this type.
         _schemas[type.Name] = true;
-        var options = type.Namespace == typeof(Overview).Namespace ? OverviewJson.Default.Options
+        var options = type.Namespace == typeof(Overview).Namespace || type == typeof(ElectionTotals) ? OverviewJson.Default.Options
             : type.Assembly == typeof(SchemaRegistry).Assembly ? HttpJson.Default.Options
             : FailoverJson.Default.Options;
         _schemas[type.Name] = options.GetTypeInfo(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions

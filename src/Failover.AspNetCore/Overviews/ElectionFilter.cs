@@ -7,7 +7,7 @@ namespace Failover.AspNetCore.Overviews;
 
 /// <summary>The <see cref="ElectionSelector"/> of a dashboard query, and its text search.</summary>
 /// <param name="Selector">The parameters <c>name</c>, <c>member</c> and <c>state</c>.</param>
-/// <param name="Words">The words that a name must contain.</param>
+/// <param name="Words">The words that a name or key must contain.</param>
 internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<string> Words)
 {
     private const int MaxNameLength = 1_000;
@@ -20,7 +20,7 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
         new("name", false, "Comma-separated elections, sets or groups, with * and ?. If none exists, the text is searched like 'find'."),
         new("member", false, "The leader or, during a vacancy, the last leader. Without 'name', also the proposed candidate."),
         new("state", false, $"One of {States}. 'no-leader' and 'request' are aliases of vacant and awaiting-approval. Default: all."),
-        new("find", false, "Words that an election's name must contain, in any case."),
+        new("find", false, "Words that an election's name or key must contain. Case is ignored, except after a '~'."),
     ];
 
     /// <summary>Reads and validates the parameters.</summary>
@@ -49,9 +49,14 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
         var selector = isSearch ? Selector with { Names = [] } : Selector;
         string[] words = [.. Words, .. isSearch ? Split(string.Join(',', Selector.Names)) : []];
 
+        // A hashed key is not stored, so only the whole key finds it.
+        var byKey = words.Length == 0
+            ? null
+            : ElectionNames.FindByKey(string.Join(' ', words), status.Elections.Select(election => election.Name));
+
         // Clients that predate 'name' rely on 'member' selecting the requests that propose the member.
         var proposals = Selector is { Names.Count: 0, Member: not null } ? selector with { Member = null } : null;
-        return status.Elections.Where(election => ContainsAll(election.Name, words) && Matches(
+        return status.Elections.Where(election => (election.Name == byKey || ContainsAll(election.Name, words)) && Matches(
             status.Outage is null ? election : election with { Leader = null, Request = null, HandOver = null }));
 
         bool Matches(ElectionStatus election) => selector.Matches(election)
@@ -61,8 +66,25 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
     /// <summary>Whether the filter selects a set's partitions individually, even if it happens to select them all.</summary>
     public bool Narrows(string set) => Selector.State is not null || Selector.Member is not null || !ContainsAll(set, Words);
 
-    private static bool ContainsAll(string name, IEnumerable<string> words) =>
-        words.All(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
+    private static bool ContainsAll(string name, IReadOnlyList<string> words)
+    {
+        if (words.Count == 0)
+        {
+            return true;
+        }
+
+        var shown = ElectionNames.Display(name);
+        var withKey = ElectionNames.KeyOf(name) is { } key ? $"{NameSyntax.GroupOf(name)}{NameSyntax.GroupSeparator}{key}" : name;
+        return words.All(word => Contains(name, word) || Contains(shown, word) || Contains(withKey, word));
+    }
+
+    /// <summary>A word that spells out a group and a key must not find the key of another tenant, which differs only in case.</summary>
+    private static bool Contains(string text, string word)
+    {
+        var keyStart = word.AsSpan().IndexOfAny(NameSyntax.GroupSeparator, '[');
+        return text.Contains(word, StringComparison.OrdinalIgnoreCase)
+            && (keyStart < 0 || text.AsSpan().Contains(word.AsSpan(keyStart), StringComparison.Ordinal));
+    }
 
     private static string[] Split(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 

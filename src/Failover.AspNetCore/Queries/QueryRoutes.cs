@@ -4,6 +4,7 @@ using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Failover.Audit;
 using Failover.Serialization;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Queries;
@@ -12,6 +13,9 @@ namespace Failover.AspNetCore.Queries;
 internal sealed class QueryRoutes(ManagementApi api)
 {
     private const int DefaultLimit = 100;
+
+    private static readonly QueryParameter SummaryParameter = new(
+        "summary", false, "'worst' or 'all' adds the property 'summary', from which the CLI prints the status.");
 
     private delegate ValueTask<IReadOnlyList<AuditRecord>> RecordReader(long after, int limit, string? election);
 
@@ -22,7 +26,7 @@ internal sealed class QueryRoutes(ManagementApi api)
     public IEnumerable<FailoverRoute> All() =>
     [
         Get("/status", "getStatus", "This member's view of the cluster. With a selector, most other elections are omitted.",
-            typeof(ClusterStatus), SendStatusAsync) with { Query = StatusExcerpt.Parameters, Problems = [400] },
+            typeof(ClusterStatus), SendStatusAsync) with { Query = [.. StatusExcerpt.Parameters, SummaryParameter], Problems = [400] },
         GetSelected("/elections", "getElections", "The selected elections that you may see; by default, all.",
             (_, _, elections) => Task.FromResult(elections), Json.IReadOnlyListElectionStatus),
         GetSelected("/explanations", "getExplanations", "The coordinator's explanation of each selected election.",
@@ -102,7 +106,22 @@ internal sealed class QueryRoutes(ManagementApi api)
     private static async Task SendStatusAsync(HttpContext context, ClusterView view)
     {
         var excerpt = StatusExcerpt.Read(context.Request);
-        await ResponseWriter.JsonAsync(context, excerpt.Of(await view.StatusAsync(), context.RequestAborted), Json.ClusterStatus);
+        var rows = context.Request.Query[SummaryParameter.Name].ToString();
+        if (rows is not ("" or "worst" or "all"))
+        {
+            throw new ProblemException(StatusCodes.Status400BadRequest, "'summary' must be 'worst' or 'all'", SummaryParameter.Name);
+        }
+
+        var status = await view.StatusAsync();
+        var part = excerpt.Of(status, context.RequestAborted);
+        if (rows.Length == 0)
+        {
+            await ResponseWriter.JsonAsync(context, part, Json.ClusterStatus);
+            return;
+        }
+
+        var summarized = new SummarizedStatus(part, StatusSummary.Of(status, excerpt.Selector, showsAll: rows == "all"));
+        await ResponseWriter.JsonAsync(context, summarized, SummaryJson.Default.SummarizedStatus);
     }
 
     private async Task ExplainAsync(HttpContext context, ClusterView view)

@@ -18,7 +18,7 @@ internal sealed record StatusExcerpt(ElectionSelector Selector, int MaxElections
     public static IReadOnlyList<QueryParameter> Parameters { get; } =
     [
         .. SelectorQuery.Parameters,
-        new("limit", true, "The maximum number of elections. Default: all."),
+        new("limit", true, "Omits further matches once the response has this many elections. Default: no limit."),
         new("history", true, "The maximum number of terms in each election's history. Default: all."),
         new("candidates", false, "'vacant' omits the candidates of elections that have a leader."),
     ];
@@ -46,9 +46,21 @@ internal sealed record StatusExcerpt(ElectionSelector Selector, int MaxElections
     public ClusterStatus Of(ClusterStatus status, CancellationToken cancellationToken)
     {
         var samples = FindSamples(status, cancellationToken);
-        var elections = status.Elections.Where(election => samples.Contains(election.Name) || Selector.Matches(election));
-        return status with { Elections = [.. elections.Take(MaxElections).Select(Trim)] };
+        List<ElectionStatus> elections = [];
+        foreach (var election in status.Elections)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (samples.Contains(election.Name) || (elections.Count < MaxElections && Selector.Matches(election)))
+            {
+                elections.Add(Trim(election));
+            }
+        }
+
+        return status with { Elections = elections };
     }
+
+    /// <exception cref="ElectionSelectorException">The selector is invalid.</exception>
+    public void Validate(ClusterStatus status) => _ = NamesSomethingUnknown(status with { Elections = [] });
 
     private static int ReadCount(HttpRequest request, string field) =>
         (int)RequestValues.ReadInteger(request, field, defaultValue: int.MaxValue, min: 0, int.MaxValue);

@@ -41,20 +41,23 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
         GetStatusAndWarnAsync(StatusScope.Everything, cancellationToken);
 
     /// <summary>Reads the status from a connected member, or from a disconnected one if no other responds.</summary>
-    public async Task<ClusterStatus> GetStatusAsync(StatusScope scope, CancellationToken cancellationToken)
+    public async Task<ClusterStatus> GetStatusAsync(StatusScope scope, CancellationToken cancellationToken) =>
+        (await GetFromConnectedAsync<ClusterStatus>(scope, status => status, cancellationToken)).WithOutageMarked();
+
+    /// <summary>Returns the first response to a status request whose member is connected or, if none is, the first response.</summary>
+    public async Task<T> GetFromConnectedAsync<T>(StatusScope scope, Func<T, ClusterStatus> statusOf, CancellationToken cancellationToken)
+        where T : class
     {
         var route = $"status{scope.ToQuery()}";
-        var first = await Client.GetAsync<ClusterStatus>(route, cancellationToken);
-        for (var (status, others) = (first, Client.ServerCount - 1); ; others--)
+        var first = await Client.GetAsync<T>(route, cancellationToken);
+        var response = first;
+        for (var others = Client.ServerCount - 1; others > 0 && !statusOf(response).HasSession; others--)
         {
-            if (status.HasSession || others == 0)
-            {
-                return status.HasSession ? status : first.WithOutageMarked();
-            }
-
             Client.NextServer();
-            status = await Client.GetAsync<ClusterStatus>(route, cancellationToken);
+            response = await Client.GetAsync<T>(route, cancellationToken);
         }
+
+        return statusOf(response).HasSession ? response : first;
     }
 
     /// <summary>Reads the status for a command that must not act on a stale one.</summary>

@@ -19,6 +19,9 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
     private long _index = -1;
     private int _failures;
 
+    /// <summary>The part of each status that is needed.</summary>
+    public StatusScope Scope { get; init; } = StatusScope.NoElections;
+
     /// <summary>Streams the events after an audit record number, until cancelled.</summary>
     public async IAsyncEnumerable<WatchedEvent> FollowAsync(long after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -76,7 +79,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         ServerAddress server,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        using var response = await client.OpenEventsAsync(_last, cancellationToken);
+        using var response = await OpenAsync(cancellationToken);
         if (response.StatusCode != HttpStatusCode.OK)
         {
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
@@ -110,6 +113,20 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
                 yield return decoded;
             }
         }
+    }
+
+    private async Task<HttpResponseMessage> OpenAsync(CancellationToken cancellationToken)
+    {
+        var query = Scope.ToQuery();
+        var response = await client.OpenEventsAsync(_last, query, cancellationToken);
+        if (response.StatusCode != HttpStatusCode.BadRequest || query.Length == 0)
+        {
+            return response;
+        }
+
+        // An earlier release rejects the parameters, and sends only whole statuses.
+        response.Dispose();
+        return await client.OpenEventsAsync(_last, "", cancellationToken);
     }
 
     private static WatchedEvent? Decode(SseItem<string> item, ServerAddress server) => item.EventType switch

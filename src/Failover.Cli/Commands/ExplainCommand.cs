@@ -54,7 +54,7 @@ internal sealed class ExplainCommand : CliCommand
 
     private static async Task ListAsync(Call call, IReadOnlyList<ElectionStatus> selected, CancellationToken cancellationToken)
     {
-        var shown = call.IsJson ? selected : selected.OrderBy(ElectionGrid.Rank).Take(GroupedGrid.MaxRows);
+        var shown = call.IsJson ? selected : selected.OrderBy(StatusRow.UrgencyOf).Take(GroupedGrid.MaxRows);
         List<Explanation> explanations = [];
         foreach (var names in shown.Select(election => election.Name).Chunk(MaxNamesInUrl))
         {

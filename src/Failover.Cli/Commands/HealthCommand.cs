@@ -30,12 +30,13 @@ internal sealed class HealthCommand() : CliCommand(
 
     private static async Task<ServerHealth> CheckAsync(Call call, ServerAddress server, CancellationToken cancellationToken)
     {
+        var route = $"status{StatusScope.NoElections.ToQuery()}";
         try
         {
             // Do not time the first request, which includes connecting and JIT compilation.
-            await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken);
+            await call.Client.GetFromAsync<ClusterStatus>(server, route, cancellationToken);
             var started = call.Clock.GetTimestamp();
-            var status = await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken);
+            var status = await call.Client.GetFromAsync<ClusterStatus>(server, route, cancellationToken);
             return new ServerHealth
             {
                 Server = server.ToString(),

@@ -19,13 +19,14 @@ internal sealed class MembersCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        var (status, summary) = await StatusReport.ReadAsync(call, StatusScope.NoElections, showsAll: false, cancellationToken);
+        StatusView.Warn(call.Printer, status);
         if (call.IsJson)
         {
             call.Printer.Json(status.Members, FailoverJson.Default.IReadOnlyListMemberStatus);
             return;
         }
 
-        MemberView.Print(call.Printer, status);
+        MemberView.Print(call.Printer, status, summary);
     }
 }

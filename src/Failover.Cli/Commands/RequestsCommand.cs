@@ -76,7 +76,8 @@ internal sealed class RequestsCommand : CliCommand
         }
         else
         {
-            call.Printer.Line($"No pending promotion request in {election.Name}: {ElectionView.Headline(election).Text}.");
+            var name = ElectionNames.Display(election.Name);
+            call.Printer.Line($"No pending promotion request in {name}: {ElectionView.Headline(election).Text}.");
             VacancyView.Print(call.Printer, election.Outage is null ? [election] : [], call.Clock);
         }
     }

@@ -6,7 +6,7 @@ namespace Failover.Cli.Commands;
 internal sealed class StatusChanges(Call call, SelectorOptions selector, ClusterStatus initial)
 {
     private readonly Func<ElectionStatus, bool> _matches = selector.MatcherOf(call);
-    private ClusterStatus? _shown;
+    private ClusterStatus _shown = initial;
 
     /// <summary>The elections that match now, or did in the previous status: the change that ends a match is shown too.</summary>
     private Dictionary<string, ElectionStatus> _watched = initial.Elections.Where(selector.MatcherOf(call)).ToDictionary(one => one.Name);
@@ -14,19 +14,10 @@ internal sealed class StatusChanges(Call call, SelectorOptions selector, Cluster
     /// <summary>Records a new status and, unless the output is JSON, prints it.</summary>
     public void Update(ClusterStatus status)
     {
-        var (before, matched) = (_shown, (_shown ?? status).Elections.Where(_matches).Select(election => election.Name).ToHashSet());
+        var (before, matched) = (_shown, _shown.Elections.Where(_matches).Select(election => election.Name).ToHashSet());
         _shown = status;
         _watched = status.Elections.Where(one => matched.Contains(one.Name) || _matches(one)).ToDictionary(one => one.Name);
-        if (call.IsJson)
-        {
-            return;
-        }
-
-        if (before is null)
-        {
-            ShowFirst(status);
-        }
-        else
+        if (!call.IsJson)
         {
             ShowChanges(before, status);
         }
@@ -38,24 +29,27 @@ internal sealed class StatusChanges(Call call, SelectorOptions selector, Cluster
         || (record.Election is { } name && (name == selector.ArgumentOf(call) || _watched.ContainsKey(name)))
         || (DeposalRecords.IsDeposal(record) && _watched.Values.Any(election => DeposalRecords.Affects(record, election)));
 
-    private void ShowFirst(ClusterStatus status)
+    /// <summary>Prints the status from which the changes start.</summary>
+    public async Task ShowInitialAsync(StatusSummary summary, CancellationToken cancellationToken)
     {
         if (!selector.IsSet(call))
         {
-            StatusView.Print(call.Printer, status, call.Clock);
+            StatusView.Print(call.Printer, _shown, summary, call.Clock);
         }
         else if (selector.IsPattern(call) || _watched.Count > 1)
         {
-            StatusView.Print(call.Printer, status, call.Clock, [.. _watched.Values]);
+            // The member cannot intersect the argument with --name, but only it has the totals.
+            var selected = StatusSummary.OfSelected(_shown, [.. _watched.Values], showsAll: false);
+            StatusView.Print(call.Printer, _shown, selected with { Totals = summary.Totals, Warnings = summary.Warnings }, call.Clock);
         }
-        else if (_watched.Values.FirstOrDefault() is { } one)
+        else if (_watched.Keys.FirstOrDefault() is { } name)
         {
-            StatusView.Warn(call.Printer, status);
-            ElectionView.Print(call.Printer, one, call.Clock);
+            var detailed = await call.GetStatusAndWarnAsync(selector.ScopeOf(call).InFull(), cancellationToken);
+            ElectionView.Print(call.Printer, detailed.Elections.FirstOrDefault(one => one.Name == name) ?? _watched[name], call.Clock);
         }
         else
         {
-            call.Printer.Line($"The election {selector.ArgumentOf(call)} does not exist yet.");
+            call.Printer.Line($"The election {ElectionNames.Display(selector.ArgumentOf(call))} does not exist yet.");
         }
 
         call.Printer.Line();
@@ -84,7 +78,7 @@ internal sealed class StatusChanges(Call call, SelectorOptions selector, Cluster
                 || old.Leader?.Member != now.Leader?.Member
                 || old.Leader?.Incarnation != now.Leader?.Incarnation)
             {
-                call.Printer.Line(Now(), Piece.Strong(now.Name), ": ", ElectionView.Headline(now));
+                call.Printer.Line(Now(), Piece.Election(now.Name), ": ", ElectionView.Headline(now));
             }
 
             if (now.Request is { } request && (old?.Request?.Number, old?.Request?.Revision) != (request.Number, request.Revision))

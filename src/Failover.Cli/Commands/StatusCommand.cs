@@ -36,7 +36,10 @@ internal sealed class StatusCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAsync(cancellationToken);
+        var scope = call.IsJson ? _selector.ScopeOf(call).InFull() : _selector.ScopeOf(call) with { MaxElections = 0 };
+        var (status, summary) = await StatusReport.ReadAsync(call, scope, call.Get(_all) && !call.IsJson, cancellationToken);
+
+        // For a table, this only reports an unknown name or member.
         var selected = _selector.IsSet(call) ? _selector.Select(call, status) : null;
         if (call.IsJson)
         {
@@ -44,16 +47,19 @@ internal sealed class StatusCommand : CliCommand
         }
         else
         {
-            StatusView.Print(call.Printer, status, call.Clock, selected, call.Get(_all));
+            StatusView.Print(call.Printer, status, summary, call.Clock, call.Get(_all));
         }
 
         if (call.Get(_check) || call.Get(_checkVoters))
         {
-            Check(call, status);
+            Check(call, status, summary);
         }
     }
 
-    private void Check(Call call, ClusterStatus status)
+    private static bool Names(ElectionSelector names, RejectedRegistration rejection) =>
+        names.MatchesName(rejection.Name) || (NameSyntax.GroupOf(rejection.Name) is { } group && names.MatchesName(group));
+
+    private void Check(Call call, ClusterStatus status, StatusSummary summary)
     {
         if (status.Voters is not { } voters)
         {
@@ -65,15 +71,14 @@ internal sealed class StatusCommand : CliCommand
 
         // Checked first, because it may be the cause of a vacancy.
         var names = _selector.NamesOf(call);
-        if (call.Get(_check) && status.RejectedRegistrations.FirstOrDefault(one => names.MatchesName(one.Name)) is { } rejection)
+        if (call.Get(_check) && status.RejectedRegistrations.FirstOrDefault(one => Names(names, one)) is { } rejection)
         {
             throw new CliException(ExitCode.ConditionNotMet, rejection.Describe()) { Election = rejection.Name };
         }
 
-        if (call.Get(_check)
-            && SelectorOptions.Select(names, status).Where(election => election.Leader is null).ToArray() is [var first, ..] vacant)
+        if (call.Get(_check) && summary.FirstVacantByName is { } first)
         {
-            var others = vacant.Length == 1 ? "" : $"; also vacant: {CountText.Of(vacant.Length - 1, "other election")}";
+            var others = summary.VacantByName == 1 ? "" : $"; also vacant: {CountText.Of(summary.VacantByName - 1, "other election")}";
             throw new CliException(ExitCode.ConditionNotMet, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
             {
                 Election = first.Name,

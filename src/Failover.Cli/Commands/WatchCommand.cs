@@ -16,13 +16,26 @@ internal sealed class WatchCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAsync(cancellationToken);
-        var watcher = new StatusChanges(call, _selector, status);
-        var stream = new EventStream(call.Client, call.Printer, call.Clock);
-        await foreach (var streamEvent in stream.FollowAsync(status.AuditCount, cancellationToken))
+        var scope = _selector.ScopeOf(call);
+        var report = await StatusReport.ReadAsync(call, scope, showsAll: false, cancellationToken);
+        var watcher = new StatusChanges(call, _selector, report.Status);
+        var isInitialDue = !call.IsJson;
+
+        // Only the names narrow the stream, because the change that ends a match of the member or the state is shown too.
+        var stream = new EventStream(call.Client, call.Printer, call.Clock)
+        {
+            Scope = call.IsJson ? StatusScope.Everything : new StatusScope(scope.Selector with { Member = null, State = null }),
+        };
+        await foreach (var streamEvent in stream.FollowAsync(report.Status.AuditCount, cancellationToken))
         {
             if (streamEvent.Status is { } next)
             {
+                if (isInitialDue)
+                {
+                    isInitialDue = false;
+                    await watcher.ShowInitialAsync(report.Summary, cancellationToken);
+                }
+
                 watcher.Update(next);
             }
             else if (streamEvent.Audit is { } record && !watcher.Concerns(record))

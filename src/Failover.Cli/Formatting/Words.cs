@@ -13,6 +13,10 @@ internal static class Words
     public static string List(IReadOnlyCollection<string> names, int max) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {Number(names.Count - max)} more" : "")}";
 
+    /// <summary>Lists up to <c>max</c> elections with their keys, and counts the rest.</summary>
+    public static string Elections(IReadOnlyCollection<string> names, int max) =>
+        List([.. names.Select((name, index) => index < max ? ElectionNames.Display(name) : name)], max);
+
     /// <summary>Formats a time in UTC, for comparison with logs.</summary>
     public static string Time(DateTimeOffset at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 

@@ -134,9 +134,9 @@ internal sealed class ClusterClient : IDisposable
     }
 
     /// <summary>Opens the event stream at the current member. The caller disposes the response and handles HTTP errors.</summary>
-    public async Task<HttpResponseMessage> OpenEventsAsync(long after, CancellationToken cancellationToken)
+    public async Task<HttpResponseMessage> OpenEventsAsync(long after, string query, CancellationToken cancellationToken)
     {
-        using var request = Request(HttpMethod.Get, Current, "events");
+        using var request = Request(HttpMethod.Get, Current, $"events{query}");
         request.Headers.Accept.Clear();
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("text/event-stream"));
         request.Headers.Add("Last-Event-ID", Words.Number(after));

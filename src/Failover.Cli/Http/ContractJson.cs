@@ -44,5 +44,6 @@ internal sealed partial class ContractJson : JsonSerializerContext
         (JsonTypeInfo<T>)(
             FailoverJson.Default.GetTypeInfo(typeof(T))
             ?? Default.GetTypeInfo(typeof(T))
+            ?? SummaryJson.Default.GetTypeInfo(typeof(T))
             ?? throw new NotSupportedException($"{typeof(T)} has no JSON metadata."));
 }

@@ -26,6 +26,9 @@ internal sealed record StatusScope(ElectionSelector Selector)
     /// <summary>Whether the candidates of elections that have a leader are needed.</summary>
     public bool HasAllCandidates { get; init; }
 
+    /// <summary>The summary to add. The response may lack it.</summary>
+    public SummaryScope Summary { get; init; }
+
     /// <summary>The same elections with every detail, as JSON output shows them.</summary>
     public StatusScope InFull() => this with { MaxTerms = null, HasAllCandidates = true };
 
@@ -36,7 +39,7 @@ internal sealed record StatusScope(ElectionSelector Selector)
         if (parameters.Count > MaxNames || parameters.Sum(parameter => parameter.Length) > MaxNamesLength)
         {
             // Without the names, only a response with all elections shows whether they exist.
-            return (this with { Selector = new ElectionSelector(), MaxElections = null }).ToQuery();
+            return (this with { Selector = new ElectionSelector(), MaxElections = null, Summary = SummaryScope.None }).ToQuery();
         }
 
         Add("member", Selector.Member);
@@ -44,6 +47,7 @@ internal sealed record StatusScope(ElectionSelector Selector)
         Add("limit", MaxElections is { } limit ? Words.Number(limit) : null);
         Add("history", MaxTerms is { } terms ? Words.Number(terms) : null);
         Add("candidates", HasAllCandidates ? null : "vacant");
+        Add("summary", Summary == SummaryScope.None ? null : Words.Of(Summary));
         return parameters.Count == 0 ? "" : $"?{string.Join('&', parameters)}";
 
         void Add(string name, string? value)

@@ -30,7 +30,7 @@ internal static class AuditView
                 Words.Number(record.Number),
                 Words.Time(record.At),
                 What(record),
-                record.Election ?? "-",
+                ElectionNames.Display(record.Election ?? "-"),
                 record.Term == 0 ? "-" : Words.Number(record.Term),
                 Member(record),
                 By(record),
@@ -71,7 +71,7 @@ internal static class AuditView
     [
         Piece.Quiet($"{Words.Time(record.At)} #{Words.Number(record.Number)} "),
         What(record),
-        record.Election is null ? "" : $" {record.Election}",
+        record.Election is null ? "" : $" {ElectionNames.Display(record.Election)}",
         record.Term == 0 ? "" : $", term {Words.Number(record.Term)}",
         record.Member is null && record.From is null ? "" : $": {Member(record)}",
     ];

@@ -127,7 +127,7 @@ internal static class DirectoryView
         foreach (var election in elections)
         {
             grid.Add(
-                Piece.Strong(election.Name),
+                Piece.Election(election.Name),
                 election.Leader?.Member ?? (election.History is [.., var last] ? last.Leader.Member : "-"),
                 Words.Number(election.Term),
                 Words.Ago(election.Since, clock),

@@ -7,46 +7,22 @@ internal static class ElectionGrid
     public static void Print(Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOutage) =>
         Print(printer, elections.Select(election => RowOf(election, clock, isOutage)));
 
-    /// <summary>Prints up to <c>maxRows</c> rows, the worst first, and returns the number of elections that they do not cover.</summary>
-    public static int PrintWorstFirst(
-        Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOutage, bool groupsSets, int maxRows)
-    {
-        var rows = elections.GroupBy(election => groupsSets ? ElectionSets.NameOf(election) ?? election.Name : election.Name)
-            .Select(group => (Name: group.Key, Elections: group.ToArray()))
-            .OrderBy(row => row.Elections.Min(Rank))
-            .ThenBy(row => !groupsSets || ElectionSets.NameOf(row.Elections[0]) is null)
-            .ThenBy(row => row.Elections[0].Partition?.Set ?? row.Name, StringComparer.Ordinal)
-            .ThenBy(row => row.Elections[0].Partition?.Index)
-            .ToArray();
-        Print(printer, rows.Take(maxRows).Select(row => groupsSets && ElectionSets.NameOf(row.Elections[0]) is not null
-            ? RowOfSet(row.Elections, clock)
-            : RowOf(row.Elections[0], clock, isOutage)));
-        return rows.Skip(maxRows).Sum(row => row.Elections.Length);
-    }
+    /// <summary>Prints the rows of a summary.</summary>
+    public static void PrintRows(Printer printer, IEnumerable<StatusRow> rows, ClusterStatus status, TimeProvider clock) => Print(
+        printer,
+        rows.Select(row => row.Set is { } set
+            ? RowOf(set, clock, isKnown: status.HasSession)
+            : RowOf(row.Election!, clock, isOutage: status.Outage is not null)));
 
     /// <summary>Prints one row for all elections with the same leader and policy.</summary>
     public static void Summarize(Printer printer, IEnumerable<ElectionStatus> elections) => GroupedGrid.Print(
         printer, ["LEADER", "POLICY"], elections.Select(election => (election.Name, new[] { Leader(election), election.Policy.Name })));
 
-    /// <summary>Orders elections by urgency, the most urgent first. A vacancy without a request needs more than an approval.</summary>
-    public static int Rank(ElectionStatus election) => election switch
-    {
-        { Request.IsEscalated: true } => 0,
-        { Leader: null, Request: null } => 1,
-        { Leader: null } => 2,
-        _ when ElectionView.Note(election).Text.Length > 0 => 3,
-        _ => 4,
-    };
-
     /// <summary>Counts the elections in each state that needs attention, for example <c>2 awaiting approval</c>.</summary>
-    public static IEnumerable<string> CountStates(IReadOnlyList<ElectionStatus> elections)
+    public static IEnumerable<string> CountStates(ElectionTotals totals)
     {
         (int Count, string State)[] states =
-        [
-            (elections.Count(election => election.Request is not null), "awaiting approval"),
-            (elections.Count(election => election.Pause is not null), "paused"),
-            (elections.Count(election => election.HandOver is not null), "in a handover"),
-        ];
+            [(totals.Requests, "awaiting approval"), (totals.Paused, "paused"), (totals.Handovers, "in a handover")];
         return states.Where(state => state.Count > 0).Select(state => $"{Words.Number(state.Count)} {state.State}");
     }
 
@@ -63,7 +39,7 @@ internal static class ElectionGrid
 
     private static Piece[] RowOf(ElectionStatus election, TimeProvider clock, bool isOutage) =>
     [
-        Piece.Strong(election.Name),
+        Piece.Election(election.Name),
         isOutage ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
         Words.Number(election.Term),
         Words.Ago(VacancyTime.Since(election), clock),
@@ -71,26 +47,40 @@ internal static class ElectionGrid
         ElectionView.Note(election),
     ];
 
-    private static Piece[] RowOfSet(ElectionStatus[] partitions, TimeProvider clock)
+    private static Piece[] RowOf(SetSummary summary, TimeProvider clock, bool isKnown)
     {
-        var set = ElectionSets.Summarize(partitions);
-        var isKnown = partitions[0].Outage is null;
-        var leaders = string.Join(", ", set.Leaders.Select(leader => $"{leader.Key} {Words.Number(leader.Value)}"));
+        var set = summary.Status;
+        List<string> notes = [.. CountStates(summary.Totals)];
+        if (summary.PoliciesDiffer)
+        {
+            notes.Add(summary.Policies.Count == 1 ? "policies differ in their settings" : $"policies differ: {List(summary.Policies)}");
+        }
+
+        if (isKnown && set.Led > 0)
+        {
+            notes.Add(List(set.Leaders));
+        }
+
         return
         [
-            Piece.Strong(partitions[0].Partition is null ? set.Name : $"{set.Name}.*"),
+            Piece.Strong(NameSyntax.GroupOf(set.Name) is null ? $"{set.Name}.*" : set.Name),
             isKnown
                 ? new Piece($"{Words.Number(set.Led)} of {Words.Number(set.Count)} led", set.Led == set.Count ? Tone.Good : Tone.Bad)
                 : Piece.Warning("unknown"),
             "-",
-            Words.Ago(partitions.Max(VacancyTime.Since), clock),
-            partitions.DistinctBy(partition => partition.Policy.Name).Count() == 1 ? partitions[0].Policy.Name : "mixed",
-            string.Join("; ", CountStates(partitions).Concat(isKnown && set.Led > 0 ? [leaders] : [])),
+            Words.Ago(summary.Since, clock),
+            summary.Policies.Count == 1 ? summary.Policies.Keys.First() : "mixed",
+            new Piece(string.Join("; ", notes), summary.PoliciesDiffer ? Tone.Warning : Tone.Plain),
         ];
     }
 
-    private static Piece Leader(ElectionStatus election) =>
-        election.Leader is not { } leader ? Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}")
-        : election.Outage is not null ? Piece.Warning($"unknown (last {leader.Member})")
-        : Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}");
+    private static string List(IReadOnlyDictionary<string, int> counts) => string.Join(
+        ", ", counts.OrderBy(count => count.Key, StringComparer.Ordinal).Select(count => $"{count.Key} {Words.Number(count.Value)}"));
+
+    private static Piece Leader(ElectionStatus election) => election switch
+    {
+        { Leader: { } last, Outage: not null } => Piece.Warning($"unknown (last {last.Member})"),
+        { Leader: { } leader } => Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}"),
+        _ => Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}"),
+    };
 }

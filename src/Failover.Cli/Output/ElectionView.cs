@@ -36,10 +36,15 @@ internal static class ElectionView
     public static void Print(Printer printer, ElectionStatus election, TimeProvider clock)
     {
         printer.Line(
-            Piece.Strong(election.Name),
+            Piece.Election(election.Name),
             ": ",
             Headline(election),
             $", since {Words.Time(VacancyTime.Since(election))} ({Words.Ago(VacancyTime.Since(election), clock)})");
+        if (ElectionNames.Display(election.Name) != election.Name)
+        {
+            printer.Line("name in commands: ", Piece.Command(ShellWords.Quote(election.Name)));
+        }
+
         printer.Line("policy: ", PolicyView.Describe(election.Policy));
         if (Note(election) is { Text.Length: > 0 } note)
         {
@@ -74,7 +79,7 @@ internal static class ElectionView
 
     /// <summary>States how long the election has had no leader.</summary>
     public static string Vacancy(ElectionStatus election, TimeProvider clock) =>
-        $"{election.Name} has had no leader for {Words.VacantFor(election, clock)}";
+        $"{ElectionNames.Display(election.Name)} has had no leader for {Words.VacantFor(election, clock)}";
 
     /// <summary>States the leader, or the cause of the vacancy.</summary>
     public static Piece Headline(ElectionStatus election) => election switch

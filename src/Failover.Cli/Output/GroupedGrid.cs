@@ -14,7 +14,7 @@ internal static class GroupedGrid
         var grid = new Grid(["COUNT", "ELECTIONS", .. columns]);
         foreach (var group in groups.Take(MaxRows))
         {
-            var names = Words.List([.. group.Select(row => row.Election)], max: 2);
+            var names = Words.Elections([.. group.Select(row => row.Election)], max: 2);
             grid.Add([Words.Number(group.Count()), Piece.Strong(names), .. group.First().Cells]);
         }
 

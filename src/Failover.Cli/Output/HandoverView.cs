@@ -17,7 +17,7 @@ internal static class HandoverView
             var grid = new Grid("ELECTION", "FROM", "TO");
             foreach (var move in moves)
             {
-                grid.Add(Piece.Strong(move.Election), move.From, move.To);
+                grid.Add(Piece.Election(move.Election), move.From, move.To);
             }
 
             printer.Grid(grid);
@@ -32,7 +32,7 @@ internal static class HandoverView
     {
         foreach (var (reason, elections) in report.LeftOut)
         {
-            printer.Line(Piece.Warning("Skipped"), $" ({reason}): {Words.List(elections, MaxNames)}.");
+            printer.Line(Piece.Warning("Skipped"), $" ({reason}): {Words.Elections(elections, MaxNames)}.");
         }
     }
 

@@ -4,19 +4,19 @@ namespace Failover.Cli.Output;
 internal static class MemberView
 {
     /// <summary>Prints up to <c>maxRows</c> members. If not all fit, it keeps the voters and the members with a problem.</summary>
-    public static void Print(Printer printer, ClusterStatus status, int maxRows = int.MaxValue, params string[] optionalColumns)
+    public static void Print(
+        Printer printer, ClusterStatus status, StatusSummary summary, int maxRows = int.MaxValue, params string[] optionalColumns)
     {
         var members = status.Members;
         var shown = members.Count <= maxRows
             ? members
             : [.. members.OrderBy(member => (member.IsJoined, member is { Unfit: null, Drained: null })).Take(maxRows)];
 
-        // MemberStatus.Leads is truncated, so the elections give the count.
-        var counts = status.Elections.Select(election => election.Leader?.Member).OfType<string>().CountBy(name => name).ToDictionary();
+        var candidates = summary.Candidates.ToHashSet();
         var grid = new Grid("MEMBER", "SESSION", "CLUSTER ADDRESS", "ADDRESS", "LABELS", "LEADS", "NOTE") { Optional = optionalColumns };
         foreach (var member in shown)
         {
-            var leads = Leads(member, counts.GetValueOrDefault(member.Name));
+            var leads = Leads(member, summary.Leaderships.GetValueOrDefault(member.Name));
             grid.Add(
                 Piece.Strong(member.Name),
                 member.Session is not { } session ? Piece.Bad("none")
@@ -26,7 +26,7 @@ internal static class MemberView
                 member.Address ?? "-",
                 Words.Labels(member.Labels),
                 member is { Outage: not null, Leads.Count: > 0 } ? Piece.Quiet($"last {leads}") : leads,
-                Note(member, IsDown(member, status)));
+                Note(member, IsDown(member, status), candidates.Contains(member.Name)));
         }
 
         printer.Grid(grid);
@@ -43,11 +43,11 @@ internal static class MemberView
     private static string Leads(MemberStatus member, int count) => member.Leads.Count switch
     {
         0 => "-",
-        <= 3 => string.Join(", ", member.Leads),
+        <= 3 => string.Join(", ", member.Leads.Select(ElectionNames.Display)),
         _ => CountText.Of(count, "election"),
     };
 
-    private static Piece Note(MemberStatus member, bool isDown)
+    private static Piece Note(MemberStatus member, bool isDown, bool isCandidate)
     {
         List<string> notes = [];
         if (member.IsJoined)
@@ -62,6 +62,12 @@ internal static class MemberView
         if (member.IsCoordinator && !isDown)
         {
             notes.Add("coordinator");
+        }
+
+        // An election exists only once it has a candidate, so replicas that all have Candidate: false cause no vacancy.
+        if (!isCandidate && !isDown && member.Session is not null)
+        {
+            notes.Add("not a candidate");
         }
 
         if (member.Drained is { } by)

@@ -10,6 +10,9 @@ internal readonly record struct Piece(string Text, Tone Tone = Tone.Plain)
 
     public static Piece Strong(string? text) => new(text ?? "", Tone.Strong);
 
+    /// <summary>An election's stored name, shown with its key.</summary>
+    public static Piece Election(string name) => Strong(ElectionNames.Display(name));
+
     /// <summary>A command line to copy.</summary>
     public static Piece Command(string? text) => new(text ?? "", Tone.Strong) { IsUnbreakable = true };
 

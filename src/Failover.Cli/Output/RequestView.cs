@@ -14,7 +14,7 @@ internal static class RequestView
             grid.Add(
                 Piece.Strong(Words.Number(request.Number)),
                 Words.Number(request.Revision),
-                request.Election,
+                ElectionNames.Display(request.Election),
                 request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
                 Approvals(request),
                 Words.Ago(request.OpenedAt, clock),
@@ -43,7 +43,7 @@ internal static class RequestView
         var grid = new Grid(["ELECTION", "REQUEST", "REVISION", .. columns]) { Optional = ["APPROVALS"] };
         foreach (var request in requests)
         {
-            Piece[] identity = [Piece.Strong(request.Election), Words.Number(request.Number), Words.Number(request.Revision)];
+            Piece[] identity = [Piece.Election(request.Election), Words.Number(request.Number), Words.Number(request.Revision)];
             grid.Add([.. identity, .. Essentials(request)]);
         }
 
@@ -66,8 +66,8 @@ internal static class RequestView
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
             request.Candidate is not { } candidate
-                ? $": {request.Election} has no eligible candidate"
-                : $": promote {candidate} in {request.Election}, " +
+                ? $": {ElectionNames.Display(request.Election)} has no eligible candidate"
+                : $": promote {candidate} in {ElectionNames.Display(request.Election)}, " +
                     (request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}"));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +

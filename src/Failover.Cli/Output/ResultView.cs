@@ -17,5 +17,5 @@ internal static class ResultView
     public static Piece Verdict(bool isDryRun) => isDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: ");
 
     /// <summary>Rewords a result's message, without the dry-run prefix, which the verdict replaces.</summary>
-    public static string Sentence(string message) => $"{DisplayText.Of(ResultText.WithoutDryRun(message)).TrimEnd('.')}.";
+    public static string Sentence(string message) => $"{DisplayText.WithKeys(ResultText.WithoutDryRun(message)).TrimEnd('.')}.";
 }

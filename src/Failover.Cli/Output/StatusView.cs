@@ -3,49 +3,37 @@ namespace Failover.Cli.Output;
 /// <summary>Prints the cluster status.</summary>
 internal static class StatusView
 {
-    private const int MaxElections = 20;
     private const int MaxMembers = 10;
 
     /// <summary>The assumed certificate lifetime if the member does not report a start date.</summary>
     private static readonly TimeSpan AssumedLifetime = TimeSpan.FromDays(300);
 
     /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
-    /// <remarks>If no filter has selected elections, each partition set and election group is one row.</remarks>
-    public static void Print(
-        Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected = null, bool showsAll = false)
+    public static void Print(Printer printer, ClusterStatus status, StatusSummary summary, TimeProvider clock, bool showsAll = false)
     {
         printer.Line(
             Piece.Strong(status.ClusterId),
             $" as seen by {status.Member}: coordinator ",
             status.Coordinator is { } coordinator ? coordinator : Piece.Bad("unknown"),
             $", log index {Words.Number(status.Index)}, audit record {Words.Number(status.AuditCount)}");
-        PrintTotals(printer, status);
+        PrintTotals(printer, status, summary.Totals);
         Warn(printer, status);
         WarnOfCertificate(printer, status, clock);
-        foreach (var warning in RegistrationWarnings.Of(status))
+        foreach (var warning in summary.Warnings)
         {
             printer.Line(Piece.Warning(warning));
         }
 
-        var elections = selected ?? status.Elections;
-        var vacancies = elections.Count(election => election.Leader is null);
-        if (vacancies > 1)
-        {
-            VacancyView.Summarize(printer, status with { Elections = elections });
-        }
-
+        VacancyView.PrintCauses(printer, summary.Causes);
         printer.Line();
-        PrintElections(printer, status, clock, selected, showsAll);
-        if (selected is null)
+        PrintElections(printer, status, summary, clock);
+        if (summary.Selected is null)
         {
             printer.Line();
-            MemberView.Print(printer, status, showsAll ? int.MaxValue : MaxMembers, "CLUSTER ADDRESS", "LABELS");
+            MemberView.Print(printer, status, summary, showsAll ? int.MaxValue : MaxMembers, "CLUSTER ADDRESS", "LABELS");
         }
 
-        if (status.Outage is null && (showsAll || vacancies <= VacancyView.MaxListed))
-        {
-            VacancyView.Print(printer, elections.OrderBy(ElectionGrid.Rank), clock);
-        }
+        VacancyView.Print(printer, summary.Vacancies, clock);
     }
 
     /// <summary>Reports an outage, if there is one; on standard error if standard output is for programs.</summary>
@@ -80,53 +68,49 @@ internal static class StatusView
         }
     }
 
-    private static void PrintTotals(Printer printer, ClusterStatus status)
+    private static void PrintTotals(Printer printer, ClusterStatus status, ElectionTotals totals)
     {
         if (status.Voters is not { } voters)
         {
             return;
         }
 
-        var (all, led) = (status.Elections.Count, status.Elections.Count(election => election.Leader is not null));
+        var (all, led) = (totals.Elections, totals.Led);
         printer.Line(
             "Elections: ",
             new Piece($"{Words.Number(led)} of {Words.Number(all)} led", led == all ? Tone.Good : Tone.Bad),
-            string.Concat(ElectionGrid.CountStates(status.Elections).Select(count => $", {count}")));
+            string.Concat(ElectionGrid.CountStates(totals).Select(count => $", {count}")));
 
         VoterView.Print(printer, status, voters);
     }
 
-    private static void PrintElections(
-        Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected, bool showsAll)
+    private static void PrintElections(Printer printer, ClusterStatus status, StatusSummary summary, TimeProvider clock)
     {
-        var elections = selected ?? status.Elections;
-        if (selected is not null)
+        if (summary.Selected is { } selected)
         {
-            printer.Line($"The filter matches {Words.Number(selected.Count)} of {CountText.Of(status.Elections.Count, "election")}.");
+            printer.Line($"The filter matches {Words.Number(selected)} of {CountText.Of(summary.Totals.Elections, "election")}.");
         }
-        else if (elections.Count == 0)
+        else if (summary.Rows.Count == 0)
         {
             printer.Line("No elections yet.");
         }
 
-        if (elections.Count == 0)
+        if (summary.Rows.Count == 0)
         {
             return;
         }
 
-        var groupsSets = selected is null && !showsAll;
-        var omitted = ElectionGrid.PrintWorstFirst(
-            printer, elections, clock, isOutage: status.Outage is not null, groupsSets, showsAll ? int.MaxValue : MaxElections);
-        if (omitted > 0)
+        ElectionGrid.PrintRows(printer, summary.Rows, status, clock);
+        if (summary.Omitted > 0)
         {
-            printer.Line(Piece.Quiet($"… and {CountText.Of(omitted, "more election")}. Use --state, --member, --name or --all."));
+            printer.Line(Piece.Quiet($"… and {CountText.Of(summary.Omitted, "more election")}. Use --state, --member, --name or --all."));
         }
 
-        if (groupsSets && elections.FirstOrDefault(election => ElectionSets.NameOf(election) is not null) is { } first)
+        if (summary.FirstSet is { } set)
         {
             printer.Line(
-                first.Group is null ? "Expand a partition set: " : "Expand an election group: ",
-                Piece.Command($"failover status --name {ShellWords.Quote(ElectionSets.NameOf(first)!)}"));
+                NameSyntax.GroupOf(set) is null ? "Expand a partition set: " : "Expand an election group: ",
+                Piece.Command($"failover status --name {ShellWords.Quote(set)}"));
         }
     }
 }

@@ -4,23 +4,27 @@ namespace Failover.Cli.Output;
 internal static class VacancyView
 {
     /// <summary>The most vacancies that are described one by one.</summary>
-    public const int MaxListed = 3;
+    public const int MaxListed = StatusSummary.MaxVacancies;
 
     /// <summary>Names the causes of the vacancies, each in one line with the command to run. The dashboard shows the same lines.</summary>
-    public static void Summarize(Printer printer, ClusterStatus status)
+    public static void Summarize(Printer printer, ClusterStatus status) =>
+        PrintCauses(printer, VacancySummary.Of(status).Select(VacancyLine.Of));
+
+    /// <summary>Prints each cause with the command to run.</summary>
+    public static void PrintCauses(Printer printer, IEnumerable<VacancyLine> causes)
     {
-        foreach (var summary in VacancySummary.Of(status))
+        foreach (var cause in causes)
         {
-            var member = summary.Member is null ? null : $"--member {ShellWords.Quote(summary.Member)}";
-            var (purpose, selection) = summary.Obstacle switch
+            var member = cause.Member is null ? null : $"--member {ShellWords.Quote(cause.Member)}";
+            var (purpose, selection) = cause.Command switch
             {
-                VacancyObstacle.Approval => ("Review and decide", member ?? "--all"),
-                VacancyObstacle.Pause => ("Next step", $"{member} --state vacant".TrimStart()),
+                VacancySummary.Approve => ("Review and decide", member ?? "--all"),
+                VacancySummary.Resume => ("Next step", $"{member} --state vacant".TrimStart()),
                 _ => ("See why", null),
             };
-            printer.Line(Piece.Bad($"{summary.Text}."));
-            selection = selection is null || summary.Elections.Count == 1 ? ShellWords.Quote(summary.Elections[0].Name) : selection;
-            printer.Line($"  {purpose}: ", Piece.Command($"failover {summary.Command} {selection}"));
+            printer.Line(Piece.Bad($"{cause.Text}."));
+            selection = selection is null || cause.Count == 1 ? ShellWords.Quote(cause.Election) : selection;
+            printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}"));
         }
     }
 

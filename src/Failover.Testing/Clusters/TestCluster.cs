@@ -1,5 +1,6 @@
 using System.Globalization;
 using Failover.Operations;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -137,11 +138,25 @@ public sealed class TestCluster : IAsyncDisposable
                 (leader = Running.FirstOrDefault(member => member.FindElection(election)?.Leadership is { } held && held.Term > afterTerm))
                     is not null,
             () =>
-                $"election '{election}' has no leader after term {afterTerm}: " +
-                $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.FindElection(election)?.Current}"))}")
+                $"election '{ElectionNames.Display(election)}' has no leader after term {afterTerm}: " +
+                $"{string.Join("; ", Running.Select(member => DescribeView(member, election)))}{DescribeUnknown(election)}")
                     .ConfigureAwait(false);
         return leader!;
     }
+
+    /// <summary>Waits until a running member is the leader of one key of a group, and returns that member.</summary>
+    /// <param name="group">The name of the election group.</param>
+    /// <param name="key">The key, exactly as it was joined.</param>
+    /// <param name="afterTerm">Leaderships in this term or an earlier one are ignored.</param>
+    /// <exception cref="TimeoutException">No leader is elected within <see cref="Patience"/>.</exception>
+    public Task<TestMember> WaitForKeyAsync(string group, string key, long afterTerm = 0) =>
+        WaitForLeaderAsync(new ElectionKey(group, key).Election, afterTerm);
+
+    /// <summary>Waits until every running member has joined a key of a group, and is eligible for promotion.</summary>
+    /// <param name="group">The name of the election group.</param>
+    /// <param name="key">The key, exactly as it was joined.</param>
+    /// <exception cref="TimeoutException">A member is not eligible within <see cref="Patience"/>.</exception>
+    public Task WaitForCandidatesAsync(string group, string key) => WaitForCandidatesAsync(new ElectionKey(group, key).Election);
 
     /// <summary>
     /// Waits until every running member is eligible for promotion. The first leader can be elected before all members have joined. Every
@@ -170,10 +185,24 @@ public sealed class TestCluster : IAsyncDisposable
 
                 return problem is null && seen?.Candidates.Count(candidate => candidate.Rank is not null) == Running.Count();
             },
-            () => problem is not null ? $"'{Running.First().Name}' cannot list the candidates of '{election}': {problem}"
-                : $"not all {Running.Count()} members are eligible to lead '{election}': " +
-                    $"{string.Join("; ", seen!.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"))}")
-                        .ConfigureAwait(false);
+            Describe).ConfigureAwait(false);
+
+        string Describe()
+        {
+            var shown = ElectionNames.Display(election);
+            if (problem is not null)
+            {
+                return $"'{Running.First().Name}' cannot list the candidates of '{shown}': {problem}";
+            }
+
+            if (seen is null)
+            {
+                return $"there is no election '{shown}'{DescribeUnknown(election)}";
+            }
+
+            return $"not all {Running.Count()} members are eligible to lead '{shown}': " +
+                string.Join("; ", seen.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"));
+        }
     }
 
     /// <summary>
@@ -273,6 +302,18 @@ public sealed class TestCluster : IAsyncDisposable
     /// <summary>Waits for a condition that has no meaning without a running member.</summary>
     private Task WaitForMembersAsync(Func<Task<bool>> condition, Func<string> describe) => PollAsync(
         () => Running.Any() ? condition() : Task.FromResult(false), () => Running.Any() ? describe() : "no member is running");
+
+    private static string DescribeView(TestMember member, string election) =>
+        member.FindElection(election) is { } joined ? $"{member.Name} sees {joined.Current}" : $"{member.Name} has not joined it";
+
+    private string DescribeUnknown(string election)
+    {
+        var operations = Running.First().Host.Services.GetRequiredService<IFailoverOperations>();
+        return operations.FindElection(election) is null
+            && ElectionNames.Hint(election, operations.Status.Elections.Select(known => known.Name)) is { } hint
+                ? $"; {hint}"
+                : "";
+    }
 
     private string DescribeLikelyCause() => _members.Count == 0
         ? " The cluster has not been started; call StartAsync first."

@@ -39,6 +39,11 @@ public sealed class TestMember
     /// <param name="name">The name of the election.</param>
     public ILeaderElection Election(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Get(name);
 
+    /// <summary>Returns this member's view of the election of a key that it has joined.</summary>
+    /// <param name="group">The name of the election group.</param>
+    /// <param name="key">The key, exactly as it was joined.</param>
+    public ILeaderElection Election(string group, string key) => Election(new ElectionKey(group, key).Election);
+
     /// <summary>Returns the partitions of a set that this member leads at this instant, ordered by index.</summary>
     /// <param name="set">The name of the partition set.</param>
     /// <exception cref="ArgumentException">The member has not registered the set.</exception>

@@ -79,6 +79,22 @@ internal sealed class FailoverOperations(
 
     public async Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default)
     {
+        var result = await SendAsync(command, cancellationToken).ConfigureAwait(false);
+        var elections = feed.State.Elections;
+        if (result.Outcome is not (OperatorOutcome.NotFound or OperatorOutcome.Invalid)
+            || command.About is not { } name
+            || elections.ContainsKey(name)
+            || ElectionNames.Hint(name, elections.Keys) is not { } hint)
+        {
+            return result;
+        }
+
+        // Added here and not by the coordinator, whose message is recorded in the audit trail.
+        return result with { Message = $"{result.Message}; {hint}" };
+    }
+
+    private async Task<OperatorResult> SendAsync(OperatorCommand command, CancellationToken cancellationToken)
+    {
         ArgumentNullException.ThrowIfNull(command);
         command = command with { By = WithReasonOnOneLine(command.By) };
         if (FindProblem(command) is var (field, message))
@@ -140,7 +156,7 @@ internal sealed class FailoverOperations(
             commands,
             (command, token) => !command.DryRun && stored.TryGetValue(command.By.Key ?? "", out var result)
                 ? Task.FromResult(result.For(command.By))
-                : ExecuteAsync(command, token),
+                : SendAsync(command, token),
             BulkExecution.MaxCommandsAtOnce,
             cancellationToken);
     }

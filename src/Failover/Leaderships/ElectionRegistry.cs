@@ -27,7 +27,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly Dictionary<string, List<HandlerPump>> _groupHandlers;
 
     /// <summary>The elections of groups by name, oldest first. All but the last of a name are being left.</summary>
-    private readonly Dictionary<string, LeaderElection[]> _joined = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, LeaderElection[]> _joined = new(ElectionNames.Comparer);
 
     /// <summary>Creates the elections without starting them.</summary>
     public ElectionRegistry(

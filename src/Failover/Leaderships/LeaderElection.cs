@@ -283,7 +283,7 @@ internal sealed class LeaderElection(
     {
         lock (_gate)
         {
-            End(_leadership, "the host is stopping");
+            End(_leadership, ReleaseReasons.Shutdown);
             _watchers.Complete();
         }
     }
@@ -373,7 +373,7 @@ internal sealed class LeaderElection(
     }
 
     private void ResignForShutdown(HeldLeadership leadership) =>
-        driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, "the host is stopping");
+        driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, ReleaseReasons.Shutdown);
 
     private void Notify(LeadershipEvent leadershipEvent)
     {

@@ -75,7 +75,7 @@ public sealed class VoterTests
         Assert.Equal(0, await tool.RunAsync("members"));
 
         var lines = tool.Out.Text.Split('\n');
-        Assert.EndsWith("non-voting, can become a voter", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
-        Assert.EndsWith("non-voting", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith("non-voting, can become a voter; not a candidate", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith("non-voting; not a candidate", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
     }
 }

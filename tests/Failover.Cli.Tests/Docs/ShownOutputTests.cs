@@ -88,6 +88,7 @@ public sealed partial class ShownOutputTests
             Election = vacant with
             {
                 Cause = VacancyCause.LeaseExpired,
+                Candidates = [.. vacant.Candidates, FakeCluster.Candidate("n3", null)],
                 Request = vacant.Request! with
                 {
                     Why = "every change of leader needs approval",

@@ -86,5 +86,15 @@ public sealed class ElectionNamesTests
     public void Case_is_ignored_only_before_the_key(string left, string right, bool isSame) =>
         Assert.Equal(isSame, new HashSet<string>([left], ElectionNames.Comparer).Contains(right));
 
+    [Theory]
+    [InlineData("tenant~_41cme is paused; tenant~acme is not", "tenant[\"Acme\"] is paused; tenant~acme is not")]
+    [InlineData("n1 leads tenant~_41cme.", "n1 leads tenant[\"Acme\"].")]
+    [InlineData("tenant~_41cme. is paused", "tenant[\"Acme.\"] is paused")]
+    [InlineData("run 'failover resume tenant~_41cme' for tenant~_41cme", "run 'failover resume tenant~_41cme' for tenant[\"Acme\"]")]
+    [InlineData("the name is 'tenant~_41cme'", "the name is 'tenant~_41cme'")]
+    [InlineData("tenant~_41cme* and tenant[\"a b~_41\"]", "tenant~_41cme* and tenant[\"a b~_41\"]")]
+    public void A_message_shows_keys_except_in_commands_and_quotes(string message, string expected) =>
+        Assert.Equal(expected, ElectionNames.DisplayIn(message));
+
     private static string NameOf(string key) => new ElectionKey("tenant", key).Election;
 }

@@ -1,4 +1,6 @@
+using Failover.Operations;
 using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests.Hosting;
 
@@ -36,6 +38,48 @@ public sealed class TestClusterMessageTests
         Assert.Matches(
             @"^After 0 s, not sent\.\s+Last error of n1: .*Sender failed in term .* InvalidOperationException: .*IOutbox",
             await TimeoutOf(cluster.WaitUntilAsync(() => false, () => "not sent")));
+    }
+
+    [Fact]
+    public async Task A_key_is_accepted_as_a_key_and_explained_as_a_name()
+    {
+        var token = TestContext.Current.CancellationToken;
+        await using var cluster = new TestCluster(1, failover => failover.AddElectionGroup("tenant"), TolerantTimings.Apply);
+        await cluster.StartAsync();
+        var member = cluster["n1"];
+        await member.Groups.SetAsync("tenant", ["acme", "Acme", "Zoë"], token);
+
+        await cluster.WaitForCandidatesAsync("tenant", "Acme");
+        Assert.Same(member, await cluster.WaitForKeyAsync("tenant", "Acme"));
+        await cluster.WaitForGroupAsync("tenant");
+        Assert.Equal("tenant~_41cme", member.Election("tenant", "Acme").Name);
+        Assert.Equal("tenant~acme", member.Election("Tenant~acme").Name);
+        Assert.Throws<ArgumentException>(() => member.Election("tenant~Acme"));
+
+        Assert.EndsWith("has the name 'tenant~_41cme'", await PauseAsync("tenant~Acme"), StringComparison.Ordinal);
+        Assert.EndsWith("has the name 'tenant~_5ao_c3_ab'", await PauseAsync("tenant~Zoë"), StringComparison.Ordinal);
+        Assert.Contains("the group 'tenat' is misspelt", await PauseAsync("tenat~acme"), StringComparison.Ordinal);
+
+        async Task<string> PauseAsync(string name)
+        {
+            var pause = new OperatorCommand.PauseElection(name, null, new OperatorNote("alice", "test", Guid.NewGuid().ToString()));
+            var result = await member.Host.Services.GetRequiredService<IFailoverOperations>().ExecuteAsync(pause, token);
+            Assert.False(result.Done);
+            return result.Message;
+        }
+    }
+
+    [Fact]
+    public async Task A_wait_for_an_unknown_election_names_the_cause()
+    {
+        await using var cluster = new TestCluster(1, failover => failover.AddElectionGroup("tenant")) { Patience = TimeSpan.Zero };
+        await cluster.StartAsync();
+
+        Assert.Contains(
+            "election 'tenat[\"Acme\"]' has no leader after term 0: n1 has not joined it; the group 'tenat' is misspelt",
+            await TimeoutOf(cluster.WaitForKeyAsync("tenat", "Acme")),
+            StringComparison.Ordinal);
+        Assert.Contains("'orders'", await TimeoutOf(cluster.WaitForCandidatesAsync("orders")), StringComparison.Ordinal);
     }
 
     private static async Task<string> TimeoutOf(Task wait) => (await Assert.ThrowsAsync<TimeoutException>(() => wait)).Message;

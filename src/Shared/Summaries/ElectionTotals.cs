@@ -1,6 +1,4 @@
-using Failover.Shared;
-
-namespace Failover.AspNetCore.Overviews;
+namespace Failover.Shared;
 
 /// <summary>Counts elections by their condition. Each partition counts as an election.</summary>
 /// <param name="Elections">All elections.</param>

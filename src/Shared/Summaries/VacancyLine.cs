@@ -1,9 +1,8 @@
 using System.ComponentModel;
-using Failover.Shared;
 
-namespace Failover.AspNetCore.Overviews;
+namespace Failover.Shared;
 
-/// <summary>A <see cref="VacancySummary"/> without its elections, whose number is unbounded.</summary>
+/// <summary>A <c>VacancySummary</c> without its elections, whose number is unbounded.</summary>
 internal sealed record VacancyLine
 {
     [Description("For example 'web1 crashed; 400 elections await approval'.")]
@@ -11,6 +10,9 @@ internal sealed record VacancyLine
 
     [Description("The 'vacancy' of the line's elections, or null if the line combines the causes that the other lines do not name.")]
     public required string? Vacancy { get; init; }
+
+    [Description("The last leader of the line's elections, or null if they had none or several.")]
+    public required string? Member { get; init; }
 
     [Description("The command to run next: approve, resume or explain.")]
     public required string Command { get; init; }
@@ -25,6 +27,7 @@ internal sealed record VacancyLine
     {
         Text = summary.Text,
         Vacancy = summary.Cause,
+        Member = summary.Member,
         Command = summary.Command,
         Count = summary.Elections.Count,
         Election = summary.Elections[0].Name,
