@@ -43,11 +43,33 @@ groups:
         for: 1h
         labels: { severity: ticket }
         annotations: { summary: "Elections paused without a time limit in cluster {{ $labels.failover_cluster }}: {{ $value }}." }
+      # One alert per election. If some requests have no series, or there are more than 1,000, an alert for the cluster counts them all.
       - alert: PromotionWaits
-        expr: max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open) > 0
+        expr: |
+          max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open{failover_election!=""}) > 0
+          unless on (cluster, namespace, failover_cluster)
+            failover_elections_awaiting_approval > 1000
+          or
+          max by (cluster, namespace, failover_cluster) (failover_elections_awaiting_approval) > 0
+          unless
+            max by (cluster, namespace, failover_cluster) (failover_elections_awaiting_approval)
+            <= clamp_max(count by (cluster, namespace, failover_cluster) (
+              max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open{failover_election!=""}) > 0
+            ), 1000)
         for: 15s
         labels: { severity: page }
-        annotations: { summary: "A promotion in {{ $labels.failover_election }} waits for approval." }
+        annotations:
+          summary: >-
+            {{ if $labels.failover_election }}A promotion in {{ $labels.failover_election }} waits for approval.
+            {{- else }}Promotions that wait for approval in cluster {{ $labels.failover_cluster }}: {{ $value }}.{{ end }}
+      # Without a running member, only the absence of its series shows the outage. Dedicated voters have no failover_leadership_held.
+      - alert: ClusterIsGone
+        expr: |
+          max by (cluster, namespace, failover_cluster) (last_over_time(failover_voters{failover_cluster!=""}[1d]))
+          unless on (cluster, namespace, failover_cluster) failover_voters
+        for: 30s
+        labels: { severity: page }
+        annotations: { summary: "No member of cluster {{ $labels.failover_cluster }} can be scraped." }
       - alert: MemberCannotAct
         expr: failover_lease_remaining_seconds <= 0
         for: 30s
@@ -81,7 +103,8 @@ groups:
         expr: failover_service_stuck > 0
         for: 1m
         labels: { severity: page }
-        annotations: { summary: "A leader service of {{ $labels.failover_election }} does not stop on {{ $labels.instance }}." }
+        annotations:
+          summary: 'A leader service of {{ or $labels.failover_election "an election" }} does not stop on {{ $labels.instance }}.'
       - alert: CertificateEnds
         expr: failover_certificate_remaining_seconds < 0.1 * failover_certificate_lifetime_seconds
         labels: { severity: ticket }

@@ -18,7 +18,10 @@ internal sealed class ElectionFlags
         }
     }
 
-    /// <summary>Returns the current value of every series.</summary>
+    /// <summary>
+    /// Returns the current value of every series, the flagged ones last. OpenTelemetry merges the series beyond its limit into one, which
+    /// keeps the last value.
+    /// </summary>
     public KeyValuePair<string, bool>[] Observe(IEnumerable<string> flagged, Func<string, bool> exists)
     {
         lock (_lock)
@@ -40,7 +43,7 @@ internal sealed class ElectionFlags
                 _lastObserved[election] = true;
             }
 
-            return [.. _lastObserved];
+            return [.. _lastObserved.OrderBy(series => series.Value)];
         }
     }
 }

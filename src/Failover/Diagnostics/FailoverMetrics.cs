@@ -83,6 +83,8 @@ internal sealed class FailoverMetrics : IDisposable
         _meter.CreateObservableGauge(
             "failover.vacancy.open", () => Observe(_openVacancies, FindVacancies()), "{vacancy}", "Whether an election has no leader.");
         _meter.CreateObservableGauge("failover.elections.vacant", ObserveVacant, "{election}", "Elections that have no leader.");
+        _meter.CreateObservableGauge(
+            "failover.elections.awaiting_approval", ObserveAwaitingApproval, "{election}", "Elections that have an open request.");
         _meter.CreateObservableGauge("failover.elections.paused", ObservePaused, "{election}", "Elections that are paused.");
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
@@ -219,6 +221,11 @@ internal sealed class FailoverMetrics : IDisposable
 
     private IEnumerable<Measurement<int>> ObserveVacant() =>
         Volatile.Read(ref _isStarted) ? [new Measurement<int>(FindVacancies().Count(), _cluster)] : [];
+
+    /// <summary>One series, because an exporter limits those of <c>failover.requests.open</c>, and never reuses one that ended.</summary>
+    private IEnumerable<Measurement<int>> ObserveAwaitingApproval() => Volatile.Read(ref _isStarted)
+        ? [new Measurement<int>(ElectionsWhere(election => election.Request is not null).Count(), _cluster)]
+        : [];
 
     private IEnumerable<Measurement<int>> ObservePaused() => Volatile.Read(ref _isStarted)
         ? [CountPauses("indefinite", election => election.Pause is { DurationMs: null }),

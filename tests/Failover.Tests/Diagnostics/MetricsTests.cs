@@ -15,6 +15,16 @@ namespace Failover.Tests.Diagnostics;
 /// <summary>The meter "Failover": names, units, values and tags.</summary>
 public sealed class MetricsTests : IDisposable
 {
+    private static readonly Evidence FirstElection = new()
+    {
+        Cause = VacancyCause.FirstElection,
+        LeaseHasRunOut = true,
+        Candidates = [],
+        Connected = 1,
+        Quorum = 1,
+        Members = 1,
+    };
+
     private readonly ServiceProvider _provider = new ServiceCollection().AddMetrics().BuildServiceProvider();
     private readonly CurrentLease _lease = new();
     private readonly ClusterFeed _feed = new();
@@ -157,18 +167,9 @@ public sealed class MetricsTests : IDisposable
     {
         var (time, session) = (new ManualTime(), new SessionId("n1", 1));
         var lease = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
-        var evidence = new Evidence
-        {
-            Cause = VacancyCause.FirstElection,
-            LeaseHasRunOut = true,
-            Candidates = [],
-            Connected = 1,
-            Quorum = 1,
-            Members = 1,
-        };
         Apply(new Command.OpenSession(new SessionState { Id = session, Process = Guid.Empty }));
         Apply(new Command.Register(session, [new Registration("orders", 0, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName })]));
-        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", FirstElection));
 
         _lease.Value = lease;
         Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
@@ -179,7 +180,7 @@ public sealed class MetricsTests : IDisposable
         Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
 
         // The series of a removed election ends, but not at 1, which an exporter could repeat.
-        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", FirstElection));
         Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
         Apply(new Command.CloseSession(session, VacancyCause.Goodbye, "stopped"));
         Apply(new Command.Remove("orders", new OperatorNote("ann", "renamed", "key")));
@@ -189,6 +190,25 @@ public sealed class MetricsTests : IDisposable
         Assert.DoesNotContain(_measurements, line => line.Contains("orders", StringComparison.Ordinal));
 
         string Observe() => Assert.Single(Collect("failover.requests.open"));
+    }
+
+    [Fact]
+    public void Open_requests_are_counted_in_one_series_and_observed_after_the_elections_without_one()
+    {
+        var session = Connect();
+        var policy = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName };
+        Apply(new Command.Register(session, [new Registration("a", 0, policy), new Registration("b", 0, policy)]));
+        _metrics.Started(["a", "b"]);
+        Assert.Equal(["failover.elections.awaiting_approval {election} 0 "], Collect("failover.elections.awaiting_approval"));
+
+        Apply(new Command.OpenRequest("a", 0, _feed.State.Elections["a"].PolicyRevision, session, "asked", FirstElection));
+
+        Assert.Equal(["failover.elections.awaiting_approval {election} 1 "], Collect("failover.elections.awaiting_approval"));
+        Assert.Equal(
+            ["failover.requests.open {request} 0 failover.election=b", "failover.requests.open {request} 1 failover.election=a"],
+            Collect("failover.requests.open"));
+        _lease.Value = null;
+        Assert.Equal(["failover.elections.awaiting_approval {election} 0 "], Collect("failover.elections.awaiting_approval"));
     }
 
     [Fact]
