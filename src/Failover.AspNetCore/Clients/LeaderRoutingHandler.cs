@@ -64,6 +64,11 @@ internal sealed class LeaderRoutingHandler(
         _ => error is HttpRequestException or IOException or SocketException or OperationCanceledException && content is { WasSent: false },
     };
 
+    /// <summary>gRPC reports a failure as Unavailable, which callers retry, only if an I/O or socket error caused it.</summary>
+    private static Exception AsTransportError(Exception? cause) => cause?.GetBaseException() is IOException or SocketException
+        ? cause
+        : new IOException("No leader is available.", cause);
+
     private static async Task<bool> TryRewindAsync(RoutedContent? content) =>
         content is null || await content.TryRewindAsync().ConfigureAwait(false);
 
@@ -105,7 +110,7 @@ internal sealed class LeaderRoutingHandler(
                     (reason, failure) = ($"the leader, {leader.Member}, is unreachable at {leader.Address}: {cause}", error);
                     if (!await TryRewindAsync(content).ConfigureAwait(false))
                     {
-                        throw NotDelivered(reason, failure);
+                        throw NotDelivered(reason, AsTransportError(failure));
                     }
                 }
                 catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested
@@ -116,7 +121,7 @@ internal sealed class LeaderRoutingHandler(
                         ? "was replaced before it responded"
                         : "did not respond within MaxWait, and this member cannot reach the voters to learn whether it was replaced";
                     throw new HttpRequestException(
-                        $"The leader of '{name}', {leader.Member}, {what}. It may have processed the request.", error);
+                        $"The leader of '{name}', {leader.Member}, {what}. It may have processed the request.", AsTransportError(error));
                 }
             }
             else
@@ -127,14 +132,14 @@ internal sealed class LeaderRoutingHandler(
             var remaining = Remaining();
             if (tracker?.HasStopped == true)
             {
-                throw NotDelivered($"this member has stopped, and {reason}", failure);
+                throw NotDelivered($"this member has stopped, and {reason}", AsTransportError(failure));
             }
 
             if (remaining <= TimeSpan.Zero)
             {
                 var seconds = options.MaxWait.TotalSeconds.ToString(CultureInfo.InvariantCulture);
                 var outage = view?.Leader is not null && directory.Outage is { } text ? $". The leader may have changed: {text}" : "";
-                throw NotDelivered($"after {seconds} s (MaxWait), {reason.TrimEnd('.')}{outage}", failure);
+                throw NotDelivered($"after {seconds} s (MaxWait), {reason.TrimEnd('.')}{outage}", AsTransportError(failure));
             }
 
             if (delay == MinRetryDelay)

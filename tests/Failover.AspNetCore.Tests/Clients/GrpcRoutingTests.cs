@@ -59,6 +59,35 @@ public sealed class GrpcRoutingTests : RoutingTestBase
         Assert.Equal(["b 2"], await call.ResponseStream.ReadAllAsync(Cancel).ToListAsync(Cancel).SoonAsync());
     }
 
+    [Fact]
+    public async Task A_call_that_finds_no_leader_is_unavailable()
+    {
+        var invoker = CreateInvoker("http://127.0.0.1", maxWait: TimeSpan.Zero);
+
+        var error = await Assert.ThrowsAsync<RpcException>(() => CallAsync(invoker, "1"));
+
+        Assert.Equal(StatusCode.Unavailable, error.StatusCode);
+        Assert.Contains("was not processed", error.Status.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_call_whose_leader_is_replaced_is_unavailable()
+    {
+        var frozen = await OwnAsync(LocalServer.StartAsync(app => app.Run(FreezeAsync), services => UseHttp2(services)));
+        Election.ElectOther("a", frozen);
+        var response = CallAsync(CreateInvoker(frozen, TimeSpan.FromMinutes(2)), "1");
+        await Received;
+
+        Election.Revoke(VacancyCause.LeaseExpired);
+
+        var error = await Assert.ThrowsAsync<RpcException>(() => response);
+        Assert.Equal(StatusCode.Unavailable, error.StatusCode);
+        Assert.Contains("was replaced before it responded", error.Status.Detail, StringComparison.Ordinal);
+    }
+
+    private static IServiceCollection UseHttp2(IServiceCollection services) =>
+        services.Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(port => port.Protocols = HttpProtocols.Http2));
+
     private static async Task<string> CallAsync(CallInvoker invoker, string request)
     {
         using var call = invoker.AsyncUnaryCall(Unary, null, new CallOptions(cancellationToken: Cancel), request);
@@ -70,10 +99,15 @@ public sealed class GrpcRoutingTests : RoutingTestBase
         var (leader, standby) = (await ServeAsync("a", _onA), await ServeAsync("b", _onB));
         _onA.Grant();
         Election.ElectOther("a", leader);
+        return (CreateInvoker(standby, TimeSpan.FromMinutes(2)), standby);
+    }
+
+    private CallInvoker CreateInvoker(string address, TimeSpan maxWait)
+    {
         Services.AddKeyedSingleton<ILeaderElection>("orders", Election)
-            .AddGrpcClient<EchoClient>(grpc => grpc.Address = new Uri(standby))
-            .RouteToLeader("orders", routing => routing.MaxWait = TimeSpan.FromMinutes(2));
-        return (BuildServices().GetRequiredService<EchoClient>().Invoker, standby);
+            .AddGrpcClient<EchoClient>(grpc => grpc.Address = new Uri(address))
+            .RouteToLeader("orders", routing => routing.MaxWait = maxWait);
+        return BuildServices().GetRequiredService<EchoClient>().Invoker;
     }
 
     private Task<string> ServeAsync(string member, FakeElection election) => OwnAsync(LocalServer.StartAsync(
@@ -86,8 +120,7 @@ public sealed class GrpcRoutingTests : RoutingTestBase
             });
             app.MapGrpcService<EchoService>().RedirectToLeader("orders");
         },
-        services => services
-            .Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(port => port.Protocols = HttpProtocols.Http2))
+        services => UseHttp2(services)
             .AddKeyedSingleton<ILeaderElection>("orders", election)
             .AddSingleton(new EchoService(member, _processed))
             .AddSingleton<IServiceMethodProvider<EchoService>>(provider => provider.GetRequiredService<EchoService>())
