@@ -81,6 +81,24 @@ public sealed class SupervisedLoopTests : IDisposable
         Assert.Empty(_logs.Entries);
     }
 
+    [Fact]
+    public async Task A_logger_that_throws_on_a_failure_a_hang_and_an_abandoned_call_does_not_end_the_loop()
+    {
+        _logs.Logged += _ => throw new IOException("the disk is full");
+        var release = new TaskCompletionSource();
+        var running = Create(_ => _calls == 1 ? throw new TimeoutException("broken") : release.Task).Start();
+
+        await _time.PassAsync(TimeSpan.FromSeconds(1));
+        await Eventually.TrueAsync(() => _calls == 2);
+        _time.Advance(TimeSpan.FromMinutes(10));
+        var stop = running.DisposeAsync().AsTask();
+        await _time.PassAsync(SupervisedLoop.StopTimeout);
+        await stop.SoonAsync();
+
+        Assert.Equal([1420, 1421, 1422], _logs.TakeIds());
+        release.SetResult();
+    }
+
     private SupervisedLoop Create(Func<CancellationToken, Task> work) => new(
         "test",
         token =>
