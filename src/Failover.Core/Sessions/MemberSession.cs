@@ -184,7 +184,7 @@ internal sealed class MemberSession
     {
         if (_lease.HasExpired(now))
         {
-            EndSession("the lease expired", now);
+            EndSession(SessionEndText.LeaseExpired, now);
         }
 
         _channel.Tick(now);

@@ -5,6 +5,7 @@ using Failover.Leases;
 using Failover.Membership;
 using Failover.Raft;
 using Failover.Sessions;
+using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -222,7 +223,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         if (_context.Session.Id == session)
         {
-            _context.Session.Abandon("the lease expired", now);
+            _context.Session.Abandon(SessionEndText.LeaseExpired, now);
         }
     });
 

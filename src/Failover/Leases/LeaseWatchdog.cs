@@ -1,4 +1,5 @@
 using Failover.Diagnostics;
+using Failover.Shared;
 using Failover.Storage;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -71,7 +72,7 @@ internal sealed class LeaseWatchdog : IDisposable
             () => lease.IsEndNotified ? null : lease.IsValid ? lease.ExpiresAt : long.MinValue,
             () =>
             {
-                if (lease.NotifyEnded("the session lease expired"))
+                if (lease.NotifyEnded(SessionEndText.LeaseExpired))
                 {
                     onExpired();
                 }

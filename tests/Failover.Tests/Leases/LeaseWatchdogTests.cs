@@ -24,7 +24,7 @@ public sealed class LeaseWatchdogTests
         _time.Advance(TimeSpan.FromSeconds(1.8));
 
         Assert.Equal("driver", await expired.Task.SoonAsync());
-        Assert.Equal(["second", "the session lease expired"], reported.Order());
+        Assert.Equal(["second", "the lease expired"], reported.Order());
     }
 
     [Fact]
