@@ -14,6 +14,13 @@ internal static class VacancyTime
     public static double? TotalMs(VacancyCause cause, double vacantMs, double? detectionMs) =>
         vacantMs + (detectionMs ?? (IsDetected(cause) ? null : 0));
 
+    /// <summary>
+    /// Whether the leader released its leadership, and the log has no time for the gap before this term. The release and the promotion are
+    /// then usually one entry, although the successor starts some milliseconds after its predecessor has stopped.
+    /// </summary>
+    public static bool IsUnmeasured(TermRecord term) =>
+        term is { VacantMs: < 1, DetectionMs: null, Cause: not VacancyCause.FirstElection } && !IsDetected(term.Cause);
+
     /// <summary>When the current leadership began, or the last leader was lost, as far as that is known.</summary>
     public static DateTimeOffset Since(ElectionStatus election) => election.Since.AddMilliseconds(-election.DetectionMs ?? 0);
 

@@ -37,7 +37,7 @@ internal static class Words
         : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
 
     /// <summary>Formats the time without a leader before a term. In a handover, release and promotion are one entry.</summary>
-    public static string VacantBefore(TermRecord term) => term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-"
+    public static string VacantBefore(TermRecord term) => VacancyTime.IsUnmeasured(term) ? "-"
         : VacancyTime.TotalMs(term.Cause, term.VacantMs, term.DetectionMs) is { } total ? Milliseconds(total)
         : "unknown";
 

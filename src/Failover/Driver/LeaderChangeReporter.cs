@@ -135,9 +135,15 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
         {
             var (leaders, previous) = (Tally(all, each => each.Leader?.Member), Tally(all, FailoverLog.PreviousLeaderOf));
             var causes = CausesOf(all);
-            var vacancy = all.All(change => FailoverLog.VacancyMsOf(change.State!) is not null) ? "up to" : "more than";
+            var isMeasured = all.All(change => FailoverLog.VacancyMsOf(change.State!) is not null);
             var longestMs = all.Max(change => FailoverLog.VacancyMsOf(change.State!) ?? change.State!.Last!.VacantMs);
-            logger.ManyFailedOver(level, all.Count, leaders, previous, causes, vacancy, longestMs);
+            if (!isMeasured && longestMs < 1)
+            {
+                logger.ManyFailedOver(level, all.Count, leaders, previous, causes);
+                return;
+            }
+
+            logger.ManyFailedOver(level, all.Count, leaders, previous, causes, isMeasured ? "up to" : "more than", longestMs);
         }
     }
 

@@ -71,9 +71,14 @@ public sealed class FailoverLogTests
             () => string.Join('\n', members.Select(Describe)));
 
         Assert.All(members, member => Assert.True(Events(member).Count <= 3, Describe(member)));
+
+        // A handover has a time only if its release and promotion happen to be separate entries.
+        var vacancy = cause == VacancyCause.HandedOver
+            ? @"(, and there was no leader for (up to |more than )?[1-9]\d* ms)?"
+            : @", and there was no leader for (up to )?\d+ ms";
         Assert.All(others, member => Assert.Matches(
             (count == 1 ? @"^Election e0: \w+ leads in term \d+" : $@"^{count} elections have a new leader: [\w, ]+")
-                + $@"\. The previous leader was {Leader} \({cause}.*\), and there was no leader for (up to )?\d+ ms\.$",
+                + $@"\. The previous leader was {Leader} \({cause}.*\){vacancy}\.$",
             Assert.Single(Events(member), IsFailover).Message));
         if (cause != VacancyCause.CrashConfirmed)
         {

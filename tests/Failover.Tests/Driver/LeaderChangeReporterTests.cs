@@ -29,6 +29,20 @@ public sealed class LeaderChangeReporterTests : IDisposable
         Assert.Empty(_member.Take(afterMs: 60_000));
     }
 
+    [Theory]
+    [InlineData(1, VacancyCause.HandedOver, "Information 1002 Election e0: n3 leads in term 2.")]
+    [InlineData(1, VacancyCause.Goodbye, "Information 1002 Election e0: n3 leads in term 2.")]
+    [InlineData(400, VacancyCause.HandedOver, "Information 1020 400 elections have a new leader: n3.")]
+    [InlineData(400, VacancyCause.LeaseExpired, "Warning 1020 400 elections have a new leader: n3.")]
+    public void A_time_without_a_leader_that_was_not_measured_is_not_logged(int count, VacancyCause cause, string start)
+    {
+        _member.Start(count);
+
+        _member.Apply(_member.Elections(0, count).Select(election => Promoted(Vacated(election, cause), "n3", vacantMs: 0)));
+
+        Assert.Equal([$"{start} The previous leader was n2 ({cause})."], _member.Take(afterMs: 250));
+    }
+
     [Fact]
     public void A_failover_of_400_elections_in_several_slow_entries_is_one_event()
     {

@@ -78,12 +78,12 @@ internal sealed class ReporterHarness : IDisposable
     public static ElectionState Vacated(ElectionState election, VacancyCause cause, int? detectionMs = null, string? reason = null) =>
         election with { Leader = null, Cause = cause, DetectionMs = detectionMs, Reason = reason };
 
-    /// <summary>Promotes a member after a recorded vacancy of 100 ms.</summary>
-    public static ElectionState Promoted(ElectionState election, string member)
+    /// <summary>Promotes a member after a recorded vacancy.</summary>
+    public static ElectionState Promoted(ElectionState election, string member, double vacantMs = 100)
     {
         var record = new TermRecord(election.Term + 1, new SessionId(member, 1), election.Cause, default)
         {
-            VacantMs = 100,
+            VacantMs = vacantMs,
             DetectionMs = election.DetectionMs,
         };
         return election with { Leader = record.Leader, Term = record.Term, History = election.History.Add(record), Reason = null };

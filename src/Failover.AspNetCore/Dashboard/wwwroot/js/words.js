@@ -87,7 +87,7 @@ export const isDetected = cause => ['CrashConfirmed', 'LeaseExpired', 'SessionRe
 const isDetectionUnknown = ({ cause, detectionMs }) => isDetected(cause) && detectionMs === undefined;
 
 /** The log has no time for a hand-over: release and promotion are one entry. */
-export const vacantBefore = record => (record.cause === 'HandedOver' && record.vacantMs === 0 ? '–'
+export const vacantBefore = record => (record.vacantMs < 1 && record.cause !== 'FirstElection' && !isDetected(record.cause) ? '–'
   : isDetectionUnknown(record) ? 'unknown' : duration(record.vacantMs + (record.detectionMs ?? 0)));
 
 export const vacantFor = election =>
