@@ -66,7 +66,9 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
                     : Failover(election, vacated[name].LastOrDefault() ?? known?.Reason, isCoordinator));
             }
 
-            context.Changes.SetInProgress(name, IsInProgress(election));
+            // The approvals of one incident arrive in several commands, whose promotions belong in one summary.
+            var mayHaveMoreApprovals = known?.Request is not null && !election.IsVacant && state.Elections.Count > 1;
+            context.Changes.SetInProgress(name, mayHaveMoreApprovals || IsInProgress(election));
         }
 
         return hasChanged;

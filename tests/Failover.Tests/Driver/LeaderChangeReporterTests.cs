@@ -1,4 +1,5 @@
 using Failover.Elections;
+using Failover.Operations;
 using Failover.Sessions;
 using static Failover.Tests.Driver.ReporterHarness;
 
@@ -41,6 +42,35 @@ public sealed class LeaderChangeReporterTests : IDisposable
         _member.Apply(_member.Elections(0, count).Select(election => Promoted(Vacated(election, cause), "n3", vacantMs: 0)));
 
         Assert.Equal([$"{start} The previous leader was n2 ({cause})."], _member.Take(afterMs: 250));
+    }
+
+    [Fact]
+    public void Approvals_of_400_requests_in_several_commands_are_one_event()
+    {
+        var request = new PromotionRequest
+        {
+            Number = 1,
+            Revision = 1,
+            Election = "e0",
+            Term = 1,
+            Why = "it needs approval",
+            Evidence = new Evidence { Cause = VacancyCause.Goodbye, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 2 },
+            EvidenceDigest = "",
+            ApprovalsNeeded = 1,
+            OpenedAt = default,
+            RevisedAt = default,
+        };
+        _member.Start(400);
+        _member.Apply(_member.Elections(0, 400).Select(election => Vacated(election, VacancyCause.Goodbye) with { Request = request }));
+        Assert.Single(_member.Take(afterMs: 250));
+
+        for (var command = 0; command < 4; command++)
+        {
+            _member.Apply(_member.Elections(command * 100, 100).Select(election => Promoted(election, "n3") with { Request = null }));
+            Assert.Empty(_member.Take(afterMs: 900));
+        }
+
+        Assert.StartsWith("Information 1020 400 elections ", Assert.Single(_member.Take(afterMs: 100)), StringComparison.Ordinal);
     }
 
     [Fact]
