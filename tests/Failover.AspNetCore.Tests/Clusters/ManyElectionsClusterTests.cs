@@ -139,6 +139,18 @@ public sealed class ManyElectionsClusterTests
         }
     }
 
+    /// <summary>The shipped timeouts, which hold only on a machine that is otherwise idle.</summary>
+    [Collection<RunsAlone>]
+    public sealed class AtDefaultTimings
+    {
+        [MoreFact]
+        public Task Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record() =>
+            new ManyElectionsClusterTests { HasDefaultTimings = true }
+                .Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record();
+    }
+
+    private bool HasDefaultTimings { get; init; }
+
     private static IFailoverOperations Operations(OperatedCluster cluster, string member = "n1") =>
         cluster.Members[member].Host.Services.GetRequiredService<IFailoverOperations>();
 
@@ -184,6 +196,16 @@ public sealed class ManyElectionsClusterTests
             },
             options =>
             {
+                if (HasDefaultTimings)
+                {
+                    // The cluster has already applied TolerantTimings.
+                    var defaults = new FailoverOptions();
+                    options.LeaseDuration = defaults.LeaseDuration;
+                    options.ConfirmTimeout = defaults.ConfirmTimeout;
+                    options.OperationTimeout = defaults.OperationTimeout;
+                    return;
+                }
+
                 TolerantTimings.ApplyWithStableCoordinator(options);
                 if (elections >= 400)
                 {

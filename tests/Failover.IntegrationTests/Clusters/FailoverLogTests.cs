@@ -32,6 +32,17 @@ public sealed class FailoverLogTests
     [MoreFact]
     public Task An_expired_lease_is_at_most_three_events_on_each_member() => FailOverAsync(400, VacancyCause.LeaseExpired);
 
+    /// <summary>The shipped timeouts and waits for a summary, which hold only on a machine that is otherwise idle.</summary>
+    [Collection<RunsAlone>]
+    public sealed class AtDefaultTimings
+    {
+        [MoreFact]
+        public Task A_crash_of_400_leaderships_is_at_most_three_events_on_each_member() =>
+            new FailoverLogTests { HasDefaultTimings = true }.FailOverAsync(400, VacancyCause.CrashConfirmed);
+    }
+
+    private bool HasDefaultTimings { get; init; }
+
     private async Task FailOverAsync(int count, VacancyCause cause, bool isByOperator = false)
     {
         string[] names = [.. Enumerable.Range(0, count).Select(number => $"e{number}")];
@@ -99,9 +110,13 @@ public sealed class FailoverLogTests
         _ => 0,
     };
 
-    private static void Configure(FailoverOptions options, string[] names)
+    private void Configure(FailoverOptions options, string[] names)
     {
-        TolerantTimings.ApplyWithStableCoordinator(options);
+        if (!HasDefaultTimings)
+        {
+            TolerantTimings.ApplyWithStableCoordinator(options);
+        }
+
         Array.ForEach(names, name => options.Elections[name] = new ElectionOptions { Priority = options.Member == Leader ? 1 : 0 });
     }
 
@@ -117,7 +132,11 @@ public sealed class FailoverLogTests
     {
         var log = _logs[member.Name] = member.Host.Services.GetRequiredService<LogRecorder>();
         var changes = member.Host.Services.GetRequiredService<DriverContext>().Changes;
-        (changes.QuietTime, changes.FailoverTime, changes.MaxDelay) = (TimeSpan.FromSeconds(2), Eventually.Limit, Eventually.Limit);
+        if (!HasDefaultTimings)
+        {
+            (changes.QuietTime, changes.FailoverTime, changes.MaxDelay) = (TimeSpan.FromSeconds(2), Eventually.Limit, Eventually.Limit);
+        }
+
         var elections = member.Host.Services.GetRequiredService<ILeaderElectionFactory>();
         await Eventually.TrueAsync(() =>
         {
