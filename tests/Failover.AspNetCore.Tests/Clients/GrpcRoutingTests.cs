@@ -85,8 +85,8 @@ public sealed class GrpcRoutingTests : RoutingTestBase
         Assert.Contains("was replaced before it responded", error.Status.Detail, StringComparison.Ordinal);
     }
 
-    private static IServiceCollection UseHttp2(IServiceCollection services) =>
-        services.Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(port => port.Protocols = HttpProtocols.Http2));
+    private static IServiceCollection UseHttp2(IServiceCollection services) => services
+        .Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(port => port.Protocols = HttpProtocols.Http2));
 
     private static async Task<string> CallAsync(CallInvoker invoker, string request)
     {

@@ -63,7 +63,7 @@ internal sealed class AlertScene
             Term = election.Term,
             Why = "it needs approval",
             Candidate = new SessionId("n3", 1),
-            Evidence = new Evidence { Cause = election.Cause, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 },
+            Evidence = new() { Cause = election.Cause, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 },
             EvidenceDigest = "",
             ApprovalsNeeded = 1,
             OpenedAt = Now,
@@ -71,7 +71,8 @@ internal sealed class AlertScene
         },
     });
 
-    public void Escalate(string name) => Change([name], election => election with { Request = election.Request! with { IsEscalated = true } });
+    public void Escalate(string name) =>
+        Change([name], election => election with { Request = election.Request! with { IsEscalated = true } });
 
     public void Reject(string name) => Change([name], election => election with { Request = null });
 

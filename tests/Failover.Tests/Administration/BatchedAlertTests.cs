@@ -110,13 +110,18 @@ public sealed class BatchedAlertTests
         Assert.Equal(["tenant~kept"], alert.Elections);
     }
 
-    [Fact]
-    public void A_request_after_a_shutdown_is_reported_at_once()
+    [Theory]
+    [InlineData(VacancyCause.HandedOver)]
+    [InlineData(VacancyCause.Operator)]
+    public void A_request_after_planned_work_is_reported_only_if_it_is_open_for_five_seconds(VacancyCause cause)
     {
-        _scene.Vacate(VacancyCause.HandedOver, ActingLeaderships.MemberIsStopping, "tenant~a");
-        _scene.OpenRequest("tenant~a");
+        _scene.Vacate(cause, "n2 is drained by ann", "tenant~approved", "tenant~open");
+        _scene.OpenRequest("tenant~approved", "tenant~open");
+        Assert.Empty(_scene.Until(4));
 
-        Assert.Single(_scene.Until(0));
+        _scene.Lead("tenant~approved");
+
+        Assert.Equal(["tenant~open"], Assert.Single(_scene.Until(5)).Elections);
     }
 
     [Theory]

@@ -54,7 +54,7 @@ public sealed class LeaderChangeReporterTests : IDisposable
             Election = "e0",
             Term = 1,
             Why = "it needs approval",
-            Evidence = new Evidence { Cause = VacancyCause.Goodbye, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 2 },
+            Evidence = new() { Cause = default, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 2 },
             EvidenceDigest = "",
             ApprovalsNeeded = 1,
             OpenedAt = default,

@@ -7,6 +7,9 @@ namespace Failover.Administration;
 /// <summary>One vacancy of one election, and the stage that it has reached.</summary>
 internal sealed class WatchedVacancy
 {
+    /// <summary>An approved drain opens requests and approves them itself, well within this time.</summary>
+    private static readonly TimeSpan PlannedRequestDelay = TimeSpan.FromSeconds(5);
+
     private readonly TimeSpan _delay;
 
     /// <summary>When this member will have seen the vacancy for the whole delay.</summary>
@@ -50,8 +53,7 @@ internal sealed class WatchedVacancy
         }
         else if (Stage.Event != EventOf(request) || Stage.Election.Request?.Number != request.Number)
         {
-            // Replicas leave a deleted key at different moments, and the request disappears with the last one.
-            Stage = new VacancyStage(this, EventOf(request), election) { DueAt = FollowsLeave(election) ? _lastingAt : now };
+            Stage = new VacancyStage(this, EventOf(request), election) { DueAt = RequestDueAt(election, now) };
         }
 
         Stage.Election = election;
@@ -59,7 +61,12 @@ internal sealed class WatchedVacancy
 
     private static string EventOf(PromotionRequest request) => request.IsEscalated ? Alert.RequestEscalated : Alert.RequestOpened;
 
-    /// <summary>A leave has the same cause as any other handover, so only its recorded reason identifies it.</summary>
-    private static bool FollowsLeave(ElectionState election) =>
-        election is { Cause: VacancyCause.HandedOver, Reason: ActingLeaderships.HasLeft };
+    private TimeSpan RequestDueAt(ElectionState election, TimeSpan now) => election switch
+    {
+        // Replicas leave a deleted key at different moments, and the request disappears with the last one. Only the recorded reason
+        // distinguishes a leave from other handovers.
+        { Cause: VacancyCause.HandedOver, Reason: ActingLeaderships.HasLeft } => _lastingAt,
+        { Cause: VacancyCause.HandedOver or VacancyCause.Operator, Request.IsEscalated: false } => now + PlannedRequestDelay,
+        _ => now,
+    };
 }
