@@ -16,7 +16,7 @@ internal static partial class ElectionNames
     /// <summary>Compares names as a user means them: case is ignored before the <c>~</c>, but never in a key.</summary>
     public static IEqualityComparer<string> Comparer { get; } = EqualityComparer<string>.Create(
         (left, right) => string.Equals(left, right, StringComparison.OrdinalIgnoreCase) && KeyPart(left).SequenceEqual(KeyPart(right)),
-        name => StringComparer.OrdinalIgnoreCase.GetHashCode(name));
+        name => HashCode.Combine(StringComparer.OrdinalIgnoreCase.GetHashCode(name), string.GetHashCode(KeyPart(name))));
 
     /// <summary>Returns the key of a group's election, or null if the key is hashed or the name is not the stored name of a key.</summary>
     public static string? KeyOf(string election)

@@ -120,7 +120,8 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
 
     /// <summary>Returns the visible elections that a selector matches. A hidden election is treated as one that does not exist.</summary>
     /// <exception cref="ElectionSelectorException">The selector is invalid, or names something unknown.</exception>
-    public async ValueTask<IReadOnlyList<ElectionStatus>> SelectAsync(ElectionSelector selector) => selector.Select(await StatusAsync());
+    public async ValueTask<IReadOnlyList<ElectionStatus>> SelectAsync(ElectionSelector selector, CancellationToken cancellationToken) =>
+        selector.Select(await StatusAsync(), cancellationToken);
 
     /// <summary>Creates the 404 error for an unknown election, which lists the visible elections.</summary>
     public async ValueTask<ProblemException> UnknownAsync(string name)

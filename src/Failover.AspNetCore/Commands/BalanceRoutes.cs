@@ -48,7 +48,7 @@ internal sealed class BalanceRoutes(ManagementApi api)
             throw;
         }
 
-        var elections = await FindElectionsAsync(caller, body.Select);
+        var elections = await FindElectionsAsync(caller, body.Select, context.RequestAborted);
         var report = await api.Operations.BalanceAsync(
             new BalanceRequest(by) { Elections = elections, Approve = body.Approve, DryRun = body.DryRun }, context.RequestAborted);
         api.Logger.Balanced(
@@ -62,7 +62,8 @@ internal sealed class BalanceRoutes(ManagementApi api)
     }
 
     /// <summary>The selected elections that the caller may operate; null for all.</summary>
-    private async ValueTask<IReadOnlySet<string>?> FindElectionsAsync(Caller caller, ElectionSelector? selector)
+    private async ValueTask<IReadOnlySet<string>?> FindElectionsAsync(
+        Caller caller, ElectionSelector? selector, CancellationToken cancellationToken)
     {
         if (selector is null && caller.Elections == ElectionAccess.Everything)
         {
@@ -70,7 +71,7 @@ internal sealed class BalanceRoutes(ManagementApi api)
         }
 
         var allowed = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var election in await api.ViewFor(caller).SelectAsync(selector ?? ElectionSelector.All))
+        foreach (var election in await api.ViewFor(caller).SelectAsync(selector ?? ElectionSelector.All, cancellationToken))
         {
             if (await caller.Elections.OperatesAsync(election.Name))
             {

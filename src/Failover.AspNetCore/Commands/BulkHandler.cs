@@ -83,7 +83,7 @@ internal sealed class BulkHandler(ManagementApi api)
             throw new ProblemException(StatusCodes.Status503ServiceUnavailable, $"the command was not executed: {outage}");
         }
 
-        var selection = BulkSelection.Of(body, await api.ViewFor(caller).StatusAsync(), command.AcceptsPartitionSet);
+        var selection = await BulkSelection.FindAsync(api, caller, body, command.AcceptsPartitionSet, context.RequestAborted);
         var plan = new Plan(key, body.DryRun, selection.Unknown);
         foreach (var (election, expected) in selection.Found)
         {

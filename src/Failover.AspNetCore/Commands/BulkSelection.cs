@@ -1,3 +1,4 @@
+using Failover.AspNetCore.Access;
 using Failover.AspNetCore.Contracts;
 using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
@@ -60,23 +61,46 @@ internal sealed record BulkSelection(
         }
     }
 
-    /// <summary>Finds the elections of a valid body in the caller's view.</summary>
+    /// <summary>Finds the elections of a valid body that the caller may see.</summary>
     /// <exception cref="ElectionSelectorException">The selector is invalid, or names something unknown.</exception>
-    public static BulkSelection Of(BulkBody body, ClusterStatus visible, bool acceptsPartitionSet)
+    public static async Task<BulkSelection> FindAsync(
+        ManagementApi api, Caller caller, BulkBody body, bool acceptsPartitionSet, CancellationToken cancellationToken)
     {
+        var view = api.ViewFor(caller);
         if (body.Select is { } selector)
         {
-            return new([.. selector.Select(visible).Select(election => (election, (ExpectedElection?)null))], []);
+            var selected = await view.SelectAsync(selector, cancellationToken);
+            return new([.. selected.Select(election => (election, (ExpectedElection?)null))], []);
         }
 
-        var byName = visible.Elections.ToLookup(election => election.Name);
-        var bySet = visible.Elections.Where(_ => acceptsPartitionSet).ToLookup(election => election.Partition?.Set);
-        var found = from expected in body.Expected
-                    from election in byName[expected.Election].Concat(bySet[expected.Election])
-                    select (election, expected);
-        return new(
-            [.. found.DistinctBy(pair => pair.election.Name)],
-            [.. body.Expected!.Select(expected => expected.Election).Where(name => !byName.Contains(name) && !bySet.Contains(name))]);
+        // Each name is looked up alone: a large command arrives in many batches, and each would otherwise read every election.
+        List<(ElectionStatus Election, ExpectedElection? Expected)> found = [];
+        List<string> unknown = [];
+        ILookup<string?, ElectionStatus>? sets = null;
+        foreach (var expected in body.Expected!)
+        {
+            if (api.Operations.FindElection(expected.Election) is { } election && await caller.Elections.SeesAsync(election.Name))
+            {
+                found.Add((election, expected));
+                continue;
+            }
+
+            if (acceptsPartitionSet)
+            {
+                sets ??= (await view.StatusAsync()).Elections.ToLookup(one => one.Partition?.Set);
+            }
+
+            if (sets?.Contains(expected.Election) == true)
+            {
+                found.AddRange(sets[expected.Election].Select(partition => (partition, (ExpectedElection?)expected)));
+            }
+            else
+            {
+                unknown.Add(expected.Election);
+            }
+        }
+
+        return new([.. found.DistinctBy(pair => pair.Election.Name)], unknown);
     }
 
     public static void CheckCount(string field, int count)

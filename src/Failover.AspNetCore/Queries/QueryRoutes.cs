@@ -66,7 +66,7 @@ internal sealed class QueryRoutes(ManagementApi api)
             Handle = async (context, caller) =>
             {
                 ResponseWriter.SetOutage(context.Response, api.Operations.Outage);
-                var elections = await api.ViewFor(caller).SelectAsync(SelectorQuery.Read(context.Request));
+                var elections = await api.ViewFor(caller).SelectAsync(SelectorQuery.Read(context.Request), context.RequestAborted);
                 await ResponseWriter.JsonAsync(context, await read(context, caller, elections), type);
             },
         };

@@ -5,7 +5,8 @@ using Failover.Shared;
 namespace Failover.Operations;
 
 /// <summary>
-/// Selects elections by name, member and state. An election must match all criteria that are set. Case is ignored. Immutable.
+/// Selects elections by name, member and state. An election must match all criteria that are set. Case is ignored, except after the
+/// <c>~</c> in the name of a group's election, because keys are case-sensitive. Immutable.
 /// </summary>
 public sealed record ElectionSelector
 {
@@ -46,7 +47,7 @@ public sealed record ElectionSelector
     [JsonIgnore]
     public bool IsEmpty => Names.Count == 0 && Member is null && State is null;
 
-    /// <summary>Whether an election meets all criteria. Unlike <see cref="Select"/>, this does not validate them.</summary>
+    /// <summary>Whether an election meets all criteria. Unlike <c>Select</c>, this does not validate them.</summary>
     /// <param name="election">The election.</param>
     public bool Matches(ElectionStatus election)
     {
@@ -61,18 +62,36 @@ public sealed record ElectionSelector
     /// <summary>Returns the matching elections, in the order of the status.</summary>
     /// <param name="status">The cluster's status.</param>
     /// <exception cref="ElectionSelectorException">A criterion is invalid, a name matches nothing, or the member is unknown.</exception>
-    public IReadOnlyList<ElectionStatus> Select(ClusterStatus status)
+    public IReadOnlyList<ElectionStatus> Select(ClusterStatus status) => Select(status, CancellationToken.None);
+
+    /// <summary>Returns the matching elections, in the order of the status.</summary>
+    /// <param name="status">The cluster's status.</param>
+    /// <param name="cancellationToken">Cancels the matching.</param>
+    /// <exception cref="ElectionSelectorException">A criterion is invalid, a name matches nothing, or the member is unknown.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
+    public IReadOnlyList<ElectionStatus> Select(ClusterStatus status, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(status);
         Validate();
-        if (_names.FindUnmatched(status.Elections.SelectMany(NamesOf)) is { } name)
+        if (_names.FindUnmatched(status.Elections.SelectMany(NamesOf), cancellationToken) is { } name)
         {
-            throw new ElectionSelectorException(
-                OperatorOutcome.NotFound, "name", name, $"no election matches '{name}'; to match part of a name, use * as a wildcard");
+            var advice = ElectionNames.Hint(name, status.Elections.Select(election => election.Name))
+                ?? "to match part of a name, use * as a wildcard";
+            throw new ElectionSelectorException(OperatorOutcome.NotFound, "name", name, $"no election matches '{name}'; {advice}");
         }
 
         var members = Member is null ? StringComparer.Ordinal : FindMember(Member, status);
-        return [.. status.Elections.Where(election => Matches(election, members))];
+        List<ElectionStatus> selected = [];
+        foreach (var election in status.Elections)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (Matches(election, members))
+            {
+                selected.Add(election);
+            }
+        }
+
+        return selected;
     }
 
     private static string? SetOf(ElectionStatus election) => election.Partition?.Set ?? election.Group;
@@ -87,8 +106,13 @@ public sealed record ElectionSelector
     {
         // A non-voting member that has left is no longer listed, but its vacancies still name it.
         string?[] known = [.. status.Members.Select(item => item.Name).Union(status.Elections.Select(LastLeader))];
-        return known.Contains(member, StringComparer.Ordinal) ? StringComparer.Ordinal
-            : known.Contains(member, StringComparer.OrdinalIgnoreCase) ? StringComparer.OrdinalIgnoreCase
+        if (known.Contains(member, StringComparer.Ordinal))
+        {
+            return StringComparer.Ordinal;
+        }
+
+        return known.Contains(member, StringComparer.OrdinalIgnoreCase)
+            ? StringComparer.OrdinalIgnoreCase
             : throw new ElectionSelectorException(OperatorOutcome.NotFound, "member", member, $"there is no member '{member}'");
     }
 
@@ -102,15 +126,27 @@ public sealed record ElectionSelector
     private void Validate()
     {
         var length = $"1 to {NameSyntax.MaxLength} printable characters";
-        var (field, value, problem) =
-            Names.FirstOrDefault(name => !IsQuotable(name)) is { } invalid ? ("name", invalid, $"must have {length}, such as 'orders*'")
-            : _names.HasTooManyWildcards ? ("name", null, $"may have at most {NamePatterns.MaxWildcards} values with wildcards")
-            : Member is not null && !IsQuotable(Member) ? ("member", Member, $"must have {length}")
-            : State is not null && !Conditions.ContainsKey(State) ? ("state", State, $"must be one of {string.Join(", ", States)}")
-            : default((string?, string?, string?));
-        if (field is not null)
+        if (Names.FirstOrDefault(name => !IsQuotable(name)) is { } invalid)
         {
-            throw new ElectionSelectorException(OperatorOutcome.Invalid, field, value, $"'{field}' {problem}");
+            throw Invalid("name", invalid, $"must have {length}, such as 'orders*'");
+        }
+
+        if (_names.HasTooManyWildcards)
+        {
+            throw Invalid("name", null, $"may have at most {NamePatterns.MaxWildcards} values with wildcards");
+        }
+
+        if (Member is not null && !IsQuotable(Member))
+        {
+            throw Invalid("member", Member, $"must have {length}");
+        }
+
+        if (State is not null && !Conditions.ContainsKey(State))
+        {
+            throw Invalid("state", State, $"must be one of {string.Join(", ", States)}");
         }
     }
+
+    private static ElectionSelectorException Invalid(string field, string? value, string problem) =>
+        new(OperatorOutcome.Invalid, field, value, $"'{field}' {problem}");
 }

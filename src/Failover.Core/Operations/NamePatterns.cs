@@ -1,3 +1,5 @@
+using Failover.Shared;
+
 namespace Failover.Operations;
 
 /// <summary>The names of an <see cref="ElectionSelector"/>. Those without wildcards are hashed, because there may be thousands.</summary>
@@ -7,27 +9,36 @@ internal sealed class NamePatterns : IEquatable<NamePatterns>
     public const int MaxWildcards = 100;
 
     private readonly HashSet<string> _plain;
-    private readonly string[] _wildcards;
 
     public NamePatterns(IEnumerable<string?> lists)
     {
         Items = [.. lists.SelectMany(Split)];
-        _wildcards = [.. Items.Where(HasWildcard)];
-        _plain = new HashSet<string>(Items.Where(item => !HasWildcard(item)), StringComparer.OrdinalIgnoreCase);
+        _plain = new HashSet<string>(Items.Where(item => !HasWildcard(item)), ElectionNames.Comparer);
     }
 
     public IReadOnlyList<string> Items { get; }
 
-    public bool HasTooManyWildcards => _wildcards.Length > MaxWildcards;
+    public bool HasTooManyWildcards => Items.Count(HasWildcard) > MaxWildcards;
 
-    public bool Matches(string name) => _plain.Contains(name) || _wildcards.Any(pattern => Matches(pattern, name));
+    /// <summary>Built on first use, so that a selector with too many is rejected before they take any memory.</summary>
+    private WildcardPattern[] Wildcards => field ??= [.. Items.Where(HasWildcard).Select(item => new WildcardPattern(item))];
 
-    /// <summary>Returns the first item that matches none of the names, or null. <see cref="Everything"/> needs no match.</summary>
-    public string? FindUnmatched(IEnumerable<string> names)
+    public bool Matches(string name) => _plain.Contains(name) || Wildcards.Any(pattern => pattern.Matches(name));
+
+    /// <summary>Returns an item that matches none of the names, or null. <see cref="Everything"/> needs no match.</summary>
+    public string? FindUnmatched(IEnumerable<string> names, CancellationToken cancellationToken)
     {
-        var known = Items.Count == 0 ? [] : names.ToHashSet(StringComparer.OrdinalIgnoreCase);
-        return Items.FirstOrDefault(item =>
-            HasWildcard(item) ? item != Everything && !known.Any(name => Matches(item, name)) : !known.Contains(item));
+        var known = Items.Count == 0 ? [] : names.ToHashSet(ElectionNames.Comparer);
+        foreach (var pattern in Wildcards)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (pattern.Text != Everything && !known.Any(pattern.Matches))
+            {
+                return pattern.Text;
+            }
+        }
+
+        return Items.FirstOrDefault(item => !HasWildcard(item) && !known.Contains(item));
     }
 
     public bool Equals(NamePatterns? other) => other is not null && Items.SequenceEqual(other.Items);
@@ -37,9 +48,6 @@ internal sealed class NamePatterns : IEquatable<NamePatterns>
     public override int GetHashCode() => Items.Count;
 
     private static bool HasWildcard(string item) => item.AsSpan().ContainsAny('*', '?');
-
-    private static bool Matches(string pattern, string name) =>
-        System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern, name);
 
     /// <summary>A blank value is kept so that it is rejected. Dropping it would widen the selection.</summary>
     private static string[] Split(string? list) =>

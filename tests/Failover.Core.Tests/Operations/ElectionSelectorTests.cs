@@ -25,6 +25,8 @@ public sealed class ElectionSelectorTests
     [InlineData("orders", null, null, "p0 p1")]
     [InlineData("jobs", null, null, "jobs~a")]
     [InlineData("jobs~*", null, null, "jobs~a")]
+    [InlineData("JOBS~a", null, null, "jobs~a")]
+    [InlineData("J*~a", null, null, "jobs~a")]
     [InlineData(" Billing, p? ,", null, null, "billing p0 p1")]
     [InlineData("*s", "N1", null, "jobs~a")]
     [InlineData(null, "left", "vacant", "reports")]
@@ -41,6 +43,9 @@ public sealed class ElectionSelectorTests
 
     [Theory]
     [InlineData("billing,order", null, null, OperatorOutcome.NotFound, "name", "order")]
+    [InlineData("jobs~A", null, null, OperatorOutcome.NotFound, "name", "jobs~A")]
+    [InlineData("jobs~A*", null, null, OperatorOutcome.NotFound, "name", "jobs~A*")]
+    [InlineData("*A", null, null, OperatorOutcome.NotFound, "name", "*A")]
     [InlineData("x*", null, null, OperatorOutcome.NotFound, "name", "x*")]
     [InlineData(" , ", null, "led", OperatorOutcome.Invalid, "name", "")]
     [InlineData("a\nb", null, null, OperatorOutcome.Invalid, "name", "a\nb")]
@@ -66,6 +71,47 @@ public sealed class ElectionSelectorTests
         Assert.Empty(ElectionSelector.All.Select(Status with { Elections = [] }));
         Assert.Equal(ElectionSelector.All, new ElectionSelector { Names = ["*"] });
     }
+
+    [Fact]
+    public void A_key_selects_neither_another_key_nor_its_own_election()
+    {
+        var status = Status with { Elections = [Led("tenant~_41cme", "n1"), Led("tenant~acme", "n1")] };
+        var selector = new ElectionSelector { Names = ["tenant~Acme"] };
+
+        Assert.DoesNotContain(status.Elections, selector.Matches);
+        var error = Assert.Throws<ElectionSelectorException>(() => selector.Select(status));
+        Assert.Contains("'tenant~_41cme'", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Wildcards_match_as_they_do_in_file_names()
+    {
+        var random = new Random(1);
+        for (var run = 0; run < 20_000; run++)
+        {
+            var pattern = random.GetString("aAb.**?", random.Next(1, 7));
+            var name = random.GetString("aAb.", random.Next(1, 9));
+
+            var expected = System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern, name);
+            Assert.True(expected == new WildcardPattern(pattern).Matches(name), $"{pattern} and {name}");
+        }
+    }
+
+    [Fact]
+    public void A_pattern_that_would_need_backtracking_is_matched_at_the_longest_name()
+    {
+        var name = new string('a', 100);
+
+        Assert.False(new WildcardPattern(string.Concat(Enumerable.Repeat("*a", 49)) + "*b").Matches(name));
+        Assert.True(new WildcardPattern(new string('?', 100)).Matches(name));
+        Assert.False(new WildcardPattern(new string('?', 228)).Matches(name));
+    }
+
+    [Theory]
+    [InlineData("billing")]
+    [InlineData("x*")]
+    public void Matching_ends_when_it_is_cancelled(string name) => Assert.Throws<OperationCanceledException>(
+        () => new ElectionSelector { Names = [name] }.Select(Status, new CancellationToken(canceled: true)));
 
     private static ElectionStatus Led(string name, string leader) => new()
     {
