@@ -9,7 +9,7 @@ namespace Failover.AspNetCore.Access;
 /// A view of the cluster, filtered for one caller. Every authorized caller sees all members; elections and their audit records are filtered
 /// by the application's policies.
 /// </summary>
-internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess access)
+internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess access, string? actor)
 {
     /// <summary>The maximum number of records per read, which is all that the cluster retains.</summary>
     public const int MaxRecords = 1_000;
@@ -97,7 +97,12 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
         var visible = new List<AuditRecord>();
         foreach (var record in records)
         {
-            if (record.Election is not { } election
+            if (IsMalformedCommand(record) && record.Actor != actor)
+            {
+                // The error quotes the request, which may name any election.
+                visible.Add(record with { Reason = null });
+            }
+            else if (record.Election is not { } election
                 || ((record.Verb == AuditVerbs.ElectionRemoved || operations.FindElection(election) is not null)
                     && await access.SeesAsync(election)))
             {
@@ -137,6 +142,9 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             Election = name,
         });
     }
+
+    /// <summary>Such a command is recorded without an election and an operator's reason, so the error takes the reason's place.</summary>
+    private static bool IsMalformedCommand(AuditRecord record) => record is { Refused: true, Election: null, Detail: null };
 
     private async ValueTask<IReadOnlyList<AuditRecord>> SelectAsync(IReadOnlyList<AuditRecord> records, int limit, string? election)
     {

@@ -47,7 +47,7 @@ internal sealed class ManagementApi
     public IFailoverOperations Operations => _services.GetRequiredService<IFailoverOperations>();
 
     /// <summary>Returns a view of the cluster, filtered for a caller.</summary>
-    public ClusterView ViewFor(Caller caller) => new(Operations, caller.Elections);
+    public ClusterView ViewFor(Caller caller) => new(Operations, caller.Elections, caller.Actor);
 
     /// <summary>The elections of this host.</summary>
     public ILeaderElectionFactory Elections => _services.GetRequiredService<ILeaderElectionFactory>();

@@ -196,6 +196,25 @@ public sealed class TeamTests : IAsyncLifetime
         Assert.DoesNotContain(Hidden, text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("audit", Teams.Orders, false)]
+    [InlineData("audit/decisions", Teams.Orders, false)]
+    [InlineData("audit", Teams.Elsewhere, true)]
+    public async Task Only_its_operator_reads_the_error_of_a_malformed_bulk_command(string route, string who, bool isShown)
+    {
+        const string Twice = $$"""{"expected": [{"election": "{{Hidden}}"}, {"election": "{{Hidden}}"}]}""";
+        using var response = await _host.PostAsync("/failover/bulk/resume", Twice, (TestScheme.Header, Teams.Elsewhere));
+        var note = Assert.Single(_host.Operations.Refusals);
+        _host.Operations.Record("resume-refused");
+        _host.Operations.ChangeNewest(
+            record => record with { Election = note.Election, Refused = true, Actor = note.By.Actor, Reason = note.Message });
+
+        var records = await ReadAsync(route, who);
+
+        var refusal = Assert.Single(records.EnumerateArray(), record => record.GetProperty("number").GetInt64() == 7);
+        Assert.Equal(isShown, refusal.GetRawText().Contains(Hidden, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_team_sees_the_removal_of_its_election()
     {
