@@ -80,7 +80,7 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
         {
             return await GetStatusAsync(scope, cancellationToken);
         }
-        catch (CliException error) when (error.ExitCode == ExitCode.Failed)
+        catch (CliException error) when (error is { ExitCode: ExitCode.Failed, IsResponseTooLarge: false })
         {
             return null;
         }

@@ -3,6 +3,9 @@ namespace Failover.Cli.CommandLine;
 /// <summary>Resolves election and member names, ignoring case if the match is unambiguous.</summary>
 internal static class KnownNames
 {
+    /// <summary>The most names that an error lists.</summary>
+    public const int MaxListed = 10;
+
     /// <summary>Returns the election with that name, or null.</summary>
     public static ElectionStatus? FindElection(string typed, IReadOnlyList<ElectionStatus> elections)
     {
@@ -18,7 +21,8 @@ internal static class KnownNames
         [] => throw CliException.Usage("There are no elections yet."),
         _ => throw CliException.Usage(
             "There are several elections. Specify one, a partition set, or a pattern such as '*'.",
-            $"Options: {string.Join(", ", elections.Take(10).Select(election => election.Name))}{(elections.Count > 10 ? " …" : "")}"),
+            $"Options: {string.Join(", ", elections.Take(MaxListed).Select(election => election.Name))}" +
+            (elections.Count > MaxListed ? " …" : "")),
     };
 
     /// <summary>Returns the cluster's spelling of a member's name. An unknown name is left for the cluster to reject.</summary>

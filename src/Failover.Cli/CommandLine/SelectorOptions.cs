@@ -57,27 +57,32 @@ internal sealed class SelectorOptions
 
     /// <summary>Reads the selected elections, for a command that must not act on a stale selection.</summary>
     /// <exception cref="CliException">A name matches no election, or no queried member is connected to the cluster.</exception>
-    public async Task<Selection> ReadAsync(Call call, CancellationToken cancellationToken)
+    public async Task<Selection> ReadAsync(Call call, StatusScope scope, CancellationToken cancellationToken)
     {
         if (NameOf(call) is { } name && await call.FindElectionAsync(name, cancellationToken) is { } election)
         {
             return new Selection.One(election);
         }
 
-        return await SelectAsync(call, await call.GetCurrentStatusAsync(cancellationToken), cancellationToken);
+        return await SelectAsync(call, await call.GetCurrentStatusAsync(Limit(call, scope), cancellationToken), cancellationToken);
     }
 
     /// <summary>Reads the selected elections to display them: at a connected member if possible, otherwise after a warning.</summary>
     /// <exception cref="CliException">A name matches no election.</exception>
-    public async Task<Selection> ReadAndWarnAsync(Call call, CancellationToken cancellationToken) =>
-        await SelectAsync(call, await call.GetStatusAndWarnAsync(cancellationToken), cancellationToken);
+    public async Task<Selection> ReadAndWarnAsync(Call call, StatusScope scope, CancellationToken cancellationToken) =>
+        await SelectAsync(call, await call.GetStatusAndWarnAsync(Limit(call, scope), cancellationToken), cancellationToken);
+
+    private bool MeansOnlyElection(Call call) => !IsSet(call) && !IsAllByDefault;
+
+    private StatusScope Limit(Call call, StatusScope scope) =>
+        MeansOnlyElection(call) ? StatusScope.NoElections with { MaxElections = KnownNames.MaxListed + 1 } : scope;
 
     /// <summary>Decides whether the command line refers to one election or to several. An election's name takes precedence.</summary>
     /// <exception cref="CliException">A name matches no election, or the name is omitted although it is required.</exception>
     private async Task<Selection> SelectAsync(Call call, ClusterStatus status, CancellationToken cancellationToken)
     {
         var found = NameOf(call) is { } name ? KnownNames.FindElection(name, status.Elections) : null;
-        if (!IsSet(call) && !IsAllByDefault)
+        if (MeansOnlyElection(call))
         {
             found = KnownNames.FindOnly(status.Elections);
         }
@@ -87,7 +92,7 @@ internal sealed class SelectorOptions
             return new Selection.Several(status, Select(call, status));
         }
 
-        // An earlier release does not mark an election with the outage.
+        // The status may lack the election's details, and an earlier release marks only the status with the outage.
         var election = await call.GetElectionAsync(found.Name, cancellationToken);
         return new Selection.One(election with { Outage = election.Outage ?? found.Outage });
     }

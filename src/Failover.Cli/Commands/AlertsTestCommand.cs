@@ -16,7 +16,7 @@ internal sealed class AlertsTestCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.GetStatusAsync(cancellationToken);
+        var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
         string[] members = [.. status.Members.Select(member => member.Name)];
         if (call.Get(_member) is { Length: > 0 } named)
         {
@@ -56,7 +56,8 @@ internal sealed class AlertsTestCommand : CliCommand
     {
         try
         {
-            return (await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken)).Member;
+            var route = $"status{StatusScope.NoElections.ToQuery()}";
+            return (await call.Client.GetFromAsync<ClusterStatus>(server, route, cancellationToken)).Member;
         }
         catch (CliException)
         {

@@ -63,7 +63,7 @@ internal sealed class AuditExportCommand : CliCommand
 
     private async Task<long> WriteAsync(Call call, TextWriter writer, CancellationToken cancellationToken)
     {
-        StatusView.Warn(call.Printer, await call.GetStatusAsync(cancellationToken), isOutputData: true);
+        StatusView.Warn(call.Printer, await call.GetStatusAsync(StatusScope.NoElections, cancellationToken), isOutputData: true);
         var count = 0L;
         await foreach (var record in AuditReader.ReadAllAsync(call, call.Get(_after) ?? 0, call.Get(_election), cancellationToken))
         {

@@ -40,7 +40,7 @@ internal sealed class AuditListCommand : CliCommand
     {
         var election = call.Get(_election);
         var limit = call.Get(_limit) ?? DefaultLimit;
-        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        var status = await call.GetStatusAndWarnAsync(ScopeOf(election), cancellationToken);
         var newest = call.Get(_after) is null ? status.AuditCount : 0;
         var records = call.Get(_decisions) ? await ReadDecisionsAsync(call, limit, election, cancellationToken)
             : call.Get(_after) is { } after ? await AuditReader.ReadPageAsync(call, after, limit, election, cancellationToken)
@@ -74,6 +74,10 @@ internal sealed class AuditListCommand : CliCommand
             call.Printer.Note("Earlier decisions of operators: ", Piece.Command("failover audit list --decisions"));
         }
     }
+
+    /// <summary>An election's history shows which deposals concern it.</summary>
+    private static StatusScope ScopeOf(string? election) =>
+        election is null ? StatusScope.NoElections : new StatusScope(new ElectionSelector { Names = [election] }).InFull();
 
     private async Task<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(
         Call call, int limit, string? election, CancellationToken cancellationToken)

@@ -67,7 +67,7 @@ internal sealed class AuditVerifyCommand : CliCommand
         }
 
         // Read the status last, so that it is at least as recent as the records.
-        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        var status = await call.GetStatusAndWarnAsync(StatusScope.NoElections, cancellationToken);
         return check.Report(check.Last is { } last && last.Number == status.AuditCount && last.Hash != status.AuditHead
             ? $"The hash of the last record, {Words.Number(last.Number)}, does not match the member's state."
             : null);

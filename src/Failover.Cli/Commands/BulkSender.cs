@@ -6,6 +6,9 @@ namespace Failover.Cli.Commands;
 /// <param name="complete">Adds the fields that all commands share to a body.</param>
 internal sealed class BulkSender(Call call, string key, Func<CommandBody, CommandBody> complete)
 {
+    /// <summary>Approvals wait for no application, so a larger batch still ends in time. Each batch is summarized in the log.</summary>
+    private const int MaxApprovalsPerBatch = 500;
+
     private readonly Dictionary<string, (OperatorOutcome? Outcome, string Message)> _results = [];
     private bool _isEarlierRelease;
 
@@ -16,7 +19,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
     public async Task<IReadOnlyList<ElectionReport>> SendAsync(IReadOnlyList<BulkStep> steps, CancellationToken cancellationToken)
     {
         var groups = steps.Where(step => step.Objection is null).GroupBy(step => step.Body);
-        foreach (var batch in groups.SelectMany(group => group.Chunk(BulkExecution.MaxCommandsAtOnce)))
+        foreach (var batch in groups.SelectMany(group => group.Chunk(BatchSizeOf(group.Key))))
         {
             if (!_isEarlierRelease)
             {
@@ -34,6 +37,8 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
 
         return [.. steps.Select(ReportOf)];
     }
+
+    private static int BatchSizeOf(BulkBody body) => body is BulkApproveBody ? MaxApprovalsPerBatch : BulkExecution.MaxCommandsAtOnce;
 
     private ElectionReport ReportOf(BulkStep step)
     {

@@ -32,16 +32,17 @@ internal abstract class DecisionCommand : ElectionCommand
 
     protected sealed override async Task<Selection> SelectAsync(Call call, CancellationToken cancellationToken)
     {
+        var scope = ScopeOf(call).InState("awaiting-approval");
         if (_pinned.IsSet(call))
         {
             return call.Get(_all) || Selector.IsSet(call)
                 ? throw CliException.Usage("--requests cannot be combined with an election, --all, --name, --member or --state.")
-                : _pinned.Select(call, await call.GetCurrentStatusAsync(cancellationToken));
+                : _pinned.Select(call, await call.GetCurrentStatusAsync(scope, cancellationToken));
         }
 
         if (!call.Get(_all))
         {
-            return await Selector.ReadAsync(call, cancellationToken);
+            return await Selector.ReadAsync(call, scope, cancellationToken);
         }
 
         if (call.Get(Election).Length > 0)
@@ -49,7 +50,7 @@ internal abstract class DecisionCommand : ElectionCommand
             throw CliException.Usage("--all cannot be combined with an election.");
         }
 
-        var status = await call.GetCurrentStatusAsync(cancellationToken);
+        var status = await call.GetCurrentStatusAsync(scope, cancellationToken);
         return new Selection.Several(status, Selector.Select(call, status));
     }
 

@@ -35,7 +35,9 @@ internal abstract class ElectionCommand : ClusterCommand
             selection = await SelectAsync(call, cancellationToken);
         }
         catch (CliException error)
-            when (error.ExitCode == ExitCode.Failed && Selector.NameOf(call) is { } name && MakePlan(call, name) is { } plan)
+            when (error is { ExitCode: ExitCode.Failed, IsResponseTooLarge: false }
+                && Selector.NameOf(call) is { } name
+                && MakePlan(call, name) is { } plan)
         {
             // The user may have permission to operate but not to view, or the election may be known only to the coordinator so far.
             string[] hints = error.Outcome == OperatorOutcome.NotFound ? [.. error.Next.Take(1)] : [];
@@ -55,7 +57,11 @@ internal abstract class ElectionCommand : ClusterCommand
     }
 
     protected virtual Task<Selection> SelectAsync(Call call, CancellationToken cancellationToken) =>
-        Selector.ReadAsync(call, cancellationToken);
+        Selector.ReadAsync(call, ScopeOf(call), cancellationToken);
+
+    /// <summary>The candidates are needed to spell a member's name, and to predict whether a released election gets a successor.</summary>
+    protected StatusScope ScopeOf(Call call) =>
+        Selector.ScopeOf(call) with { HasAllCandidates = ReleasesLeaders || CandidateOf(call) is not null };
 
     /// <summary>Prints what the user must review before the command applies to one election.</summary>
     protected virtual Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken) => Task.CompletedTask;
@@ -198,7 +204,7 @@ internal abstract class ElectionCommand : ClusterCommand
     {
         try
         {
-            return (await call.GetStatusAsync(cancellationToken)).Outage;
+            return (await call.GetStatusAsync(StatusScope.NoElections, cancellationToken)).Outage;
         }
         catch (CliException)
         {

@@ -17,7 +17,8 @@ internal sealed class ElectionsCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        var scope = _selector.ScopeOf(call);
+        switch (await _selector.ReadAndWarnAsync(call, call.IsJson ? scope.InFull() : scope, cancellationToken))
         {
             case Selection.One one:
                 Show(call, one.Election);

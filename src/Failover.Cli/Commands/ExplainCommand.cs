@@ -18,7 +18,7 @@ internal sealed class ExplainCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        switch (await _selector.ReadAsync(call, cancellationToken))
+        switch (await _selector.ReadAsync(call, _selector.ScopeOf(call), cancellationToken))
         {
             case Selection.One one:
                 Show(call, await ReadAsync(call, one.Election.Name, cancellationToken));

@@ -23,7 +23,8 @@ internal abstract class MembershipCommand(string name, string description, param
 
         try
         {
-            var voters = (await call.GetStatusAsync(cancellationToken)).Members.Where(known => !known.IsJoined).ToArray();
+            var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
+            var voters = status.Members.Where(known => !known.IsJoined).ToArray();
             if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
             {
                 call.Printer.Note(

@@ -12,7 +12,7 @@ internal sealed class PolicyShowCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        switch (await _selector.ReadAndWarnAsync(call, _selector.ScopeOf(call), cancellationToken))
         {
             case Selection.One one:
                 Show(call, one.Election);

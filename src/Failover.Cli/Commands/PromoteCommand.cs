@@ -82,7 +82,8 @@ internal sealed class PromoteCommand : ElectionCommand
             return;
         }
 
-        var elections = await call.Client.GetAsync<IReadOnlyList<ElectionStatus>>("elections", cancellationToken);
+        var led = new StatusScope(new ElectionSelector { Member = leader, State = "led" });
+        var elections = (await call.GetStatusAsync(led, cancellationToken)).Elections;
         string[] others =
             [.. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name).Select(other => other.Name)];
         if (others.Length > 0)

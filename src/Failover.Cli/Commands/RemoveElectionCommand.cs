@@ -21,7 +21,7 @@ internal sealed class RemoveElectionCommand : ElectionCommand
             throw CliException.Usage("Specify the election to remove.", "To list the elections: failover elections");
         }
 
-        var selection = await Selector.ReadAsync(call, cancellationToken);
+        var selection = await base.SelectAsync(call, cancellationToken);
         if (selection is not Selection.Several several)
         {
             return selection;

@@ -18,7 +18,7 @@ internal sealed class RequestsCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        switch (await _selector.ReadAndWarnAsync(call, cancellationToken))
+        switch (await _selector.ReadAndWarnAsync(call, _selector.ScopeOf(call).InState("vacant"), cancellationToken))
         {
             case Selection.One one:
                 Show(call, one.Election);

@@ -66,7 +66,7 @@ internal sealed class WaitCommand : CliCommand
             try
             {
                 selection = selection is Selection.Several earlier
-                    ? await ReadAgainAsync(call, earlier, cancellationToken)
+                    ? await ReadAgainAsync(call, earlier, isLast, cancellationToken)
                     : await ReadAsync(call, cancellationToken);
             }
             catch (CliException error)
@@ -106,18 +106,36 @@ internal sealed class WaitCommand : CliCommand
 
     private async Task<Selection> ReadAsync(Call call, CancellationToken cancellationToken)
     {
-        var selection = await _selector.ReadAsync(call, cancellationToken);
+        var selection = await _selector.ReadAsync(call, ScopeOf(call), cancellationToken);
         return selection is Selection.Several { Status.Elections: [] }
             ? throw new CliException(ExitCode.Failed, "There are no elections yet.") { Outcome = OperatorOutcome.NotFound }
             : selection;
     }
 
     /// <summary>The selection is made once, because an election stops matching --state when it changes.</summary>
-    private static async Task<Selection> ReadAgainAsync(Call call, Selection.Several earlier, CancellationToken cancellationToken)
+    private async Task<Selection> ReadAgainAsync(Call call, Selection.Several earlier, bool isLast, CancellationToken cancellationToken)
     {
-        var status = await call.GetCurrentStatusAsync(cancellationToken);
+        // One pending election is reason enough to keep waiting, and the whole selection can have many megabytes.
+        if (!isLast
+            && earlier.Elections.LastOrDefault(election => !IsMet(call, election)) is { } pending
+            && await call.FindElectionAsync(pending.Name, cancellationToken) is { Outage: null } now
+            && !IsMet(call, now))
+        {
+            return earlier;
+        }
+
+        var scope = ScopeOf(call);
+        var status = await call.GetCurrentStatusAsync(scope with { Selector = scope.Selector with { State = null } }, cancellationToken);
         var names = earlier.Elections.Select(election => election.Name);
         return new Selection.Several(status, [.. status.Elections.IntersectBy(names, election => election.Name)]);
+    }
+
+    private StatusScope ScopeOf(Call call)
+    {
+        // The status keeps an election for each name, so with * it is empty only if the cluster has no election yet.
+        var selector = _selector.ScopeOf(call).Selector;
+        var scope = new StatusScope(selector.Names.Count == 0 ? selector with { Names = ElectionSelector.All.Names } : selector);
+        return call.IsJson ? scope.InFull() : scope;
     }
 
     private bool IsMet(Call call, ElectionStatus election) => (call.Get(_for) ?? ForLeader) switch
@@ -131,7 +149,8 @@ internal sealed class WaitCommand : CliCommand
     /// <summary>Whether the responding member is connected to the cluster. A partitioned member returns stale state.</summary>
     private static async Task<bool> IsConnectedAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.Client.GetFromAsync<ClusterStatus>(call.Client.Current, "status", cancellationToken);
+        var route = $"status{StatusScope.NoElections.ToQuery()}";
+        var status = await call.Client.GetFromAsync<ClusterStatus>(call.Client.Current, route, cancellationToken);
         if (!status.HasSession)
         {
             call.Client.NextServer();

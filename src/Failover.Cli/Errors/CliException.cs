@@ -23,6 +23,9 @@ internal sealed class CliException(int exitCode, string message, Exception? inne
     /// <summary>The promotion request in the server's response, or 0.</summary>
     public long Request { get; init; }
 
+    /// <summary>Whether a member responded with more than could be read, so that the failure is unrelated to permissions.</summary>
+    public bool IsResponseTooLarge { get; init; }
+
     /// <summary>Suggested next steps: sentences and command lines.</summary>
     public IReadOnlyList<string> Next { get; init; } = [];
 
@@ -35,6 +38,7 @@ internal sealed class CliException(int exitCode, string message, Exception? inne
         Election = Election,
         Term = Term,
         Request = Request,
+        IsResponseTooLarge = IsResponseTooLarge,
         Next = next,
     };
 

@@ -33,7 +33,7 @@ internal sealed class ClusterClient : IDisposable
         TimeSpan timeout,
         TimeProvider clock)
     {
-        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = 64 * 1024 * 1024 };
+        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
         _servers = servers;
         _token = token;
         _timeout = timeout;
@@ -219,8 +219,8 @@ internal sealed class ClusterClient : IDisposable
         using var sent = request;
         try
         {
-            using var message = await _http.SendAsync(request, HttpCompletionOption.ResponseContentRead, linked);
-            var response = ServerResponse.Of(server, message, await message.Content.ReadAsByteArrayAsync(linked));
+            using var message = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked);
+            var response = ServerResponse.Of(server, message, await ResponseBody.ReadAsync(message, server, deadline, linked));
 
             // Only 503 and 429 guarantee that the request had no effect.
             return response.IsRetryable

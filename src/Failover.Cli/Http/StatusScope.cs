@@ -32,6 +32,9 @@ internal sealed record StatusScope(ElectionSelector Selector)
     /// <summary>The same elections with every detail, as JSON output shows them.</summary>
     public StatusScope InFull() => this with { MaxTerms = null, HasAllCandidates = true };
 
+    /// <summary>Only the elections in a state, unless the selector already has one.</summary>
+    public StatusScope InState(string state) => this with { Selector = Selector with { State = Selector.State ?? state } };
+
     /// <summary>Returns the query string with its question mark, or an empty string for the whole status.</summary>
     public string ToQuery()
     {

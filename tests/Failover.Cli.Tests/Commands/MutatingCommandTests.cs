@@ -145,7 +145,7 @@ public sealed class MutatingCommandTests
         await using var member = await FakeMember.StartAsync();
         IReadOnlyList<ElectionStatus> elections =
             [FakeCluster.Led("n1", 5), FakeCluster.Led("n1", 2) with { Name = "billing" }, FakeCluster.Led("n3", 2) with { Name = "mail" }];
-        member.Always("GET elections", Reply.Json(elections, FailoverJson.Default.IReadOnlyListElectionStatus));
+        member.Always("GET status", Reply.Json(new FakeCluster().Status with { Elections = elections }, FailoverJson.Default.ClusterStatus));
         var tool = new Tool(member) { Answer = "n" };
 
         Assert.Equal(1, await tool.RunAsync("promote", "dispatcher", "n2", "--force", "--reason", "it hangs"));
