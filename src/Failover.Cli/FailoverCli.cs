@@ -1,6 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using Failover.Cli.Commands;
+using Failover.Cli.Contexts;
 
 namespace Failover.Cli;
 
@@ -81,8 +82,13 @@ internal sealed class FailoverCli
         try
         {
             var printer = new Printer(_host, isJson);
-            using var client = command.NeedsCluster(parse) ? CreateClient(command, parse, printer) : null;
-            await command.RunAsync(new Call(parse, _host, client, printer, _options), cancellationToken);
+            var connection = command.NeedsCluster(parse) ? _options.ConnectionOf(parse, _host, printer) : null;
+            using var client = connection is null ? null : CreateClient(command, connection, parse, printer);
+            var call = new Call(parse, _host, client, printer, _options)
+            {
+                HasClientCertificate = connection?.Handler.CertificateFile is not null,
+            };
+            await command.RunAsync(call, cancellationToken);
             return ExitCode.Done;
         }
         catch (CliException error)
@@ -99,9 +105,9 @@ internal sealed class FailoverCli
         }
     }
 
-    private ClusterClient CreateClient(CliCommand command, ParseResult parse, Printer printer)
+    private ClusterClient CreateClient(CliCommand command, Connection connection, ParseResult parse, Printer printer)
     {
-        var (servers, handler, token) = _options.ConnectionOf(parse, _host, printer);
+        var (servers, handler, token) = connection;
         if (token is not null
             && servers.FirstOrDefault(server => server.Root.Scheme == "http" && !server.Root.IsLoopback) is { } unencrypted)
         {

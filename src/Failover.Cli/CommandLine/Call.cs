@@ -14,6 +14,8 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
     /// <summary>The options that all commands share.</summary>
     public GlobalOptions Options { get; } = options;
 
+    public bool HasClientCertificate { get; init; }
+
     /// <summary>The overall timeout.</summary>
     public TimeSpan Timeout => Get(Options.Timeout) ?? ((CliCommand)Parse.CommandResult.Command).DefaultTimeout(Parse);
 

@@ -6,11 +6,11 @@ internal static class KnownNames
     /// <summary>The most names that an error lists.</summary>
     public const int MaxListed = 10;
 
-    /// <summary>Returns the election with that name, or null.</summary>
+    /// <summary>Returns the election with that name, or null. The case of a key is never ignored.</summary>
     public static ElectionStatus? FindElection(string typed, IReadOnlyList<ElectionStatus> elections)
     {
-        var name = Spelling.MatchIgnoringCase(typed, elections.Select(election => election.Name)) ?? typed;
-        return elections.FirstOrDefault(election => election.Name == name);
+        ElectionStatus[] matches = [.. elections.Where(election => ElectionNames.Comparer.Equals(election.Name, typed))];
+        return matches is [var only] ? only : matches.FirstOrDefault(election => election.Name == typed);
     }
 
     /// <summary>Returns the only election, for a command line that names none.</summary>
@@ -24,6 +24,30 @@ internal static class KnownNames
             $"Options: {string.Join(", ", elections.Take(MaxListed).Select(election => election.Name))}" +
             (elections.Count > MaxListed ? " …" : "")),
     };
+
+    /// <summary>Returns advice for a name or a pattern that matches no election. The first line has the probable cause.</summary>
+    public static string[] ExplainUnmatched(string typed, ClusterStatus status)
+    {
+        var selector = new ElectionSelector { Names = [typed] };
+        if (status.RejectedRegistrations.FirstOrDefault(rejection => selector.MatchesName(rejection.Name)) is { } cause)
+        {
+            return [cause.Describe()];
+        }
+
+        var byKey = $"To name an election by its key, specify its group and {GroupKeyOption.Name}.";
+        if (ElectionNames.Hint(typed, status.Elections.Select(election => election.Name)) is { } hint)
+        {
+            return [$"{char.ToUpperInvariant(hint[0])}{hint[1..]}.", byKey];
+        }
+
+        if (NameSyntax.GroupOf(typed) is { } group && NameSyntax.IsValid(group))
+        {
+            return [$"The group {group} has no such key. Keys are case-sensitive.", byKey];
+        }
+
+        string[] names = [.. status.Elections.Select(item => item.Partition?.Set ?? item.Group ?? item.Name).Distinct()];
+        return [Spelling.Suggest(typed, names, "election"), "To match part of a name, use * as a wildcard."];
+    }
 
     /// <summary>Returns the cluster's spelling of a member's name. An unknown name is left for the cluster to reject.</summary>
     public static string FindMember(string typed, IEnumerable<string> names) => Spelling.MatchIgnoringCase(typed, names) ?? typed;

@@ -121,7 +121,7 @@ internal static class Parsers
     public static Argument<string> Name(string name, string description, bool isOptional = false) =>
         Name(name, description, isOptional, value => IsName(name, value));
 
-    private static Argument<string> Name(string name, string description, bool isOptional, Func<string, bool> isValid)
+    private static Argument<string> Name(string name, string description, bool isOptional, Func<string, bool> isValid, string advice = "")
     {
         var argument = new Argument<string>(name) { Description = description };
         if (isOptional)
@@ -137,7 +137,7 @@ internal static class Parsers
             {
                 result.AddError(
                     $"<{name}>: '{result.Tokens[0].Value}' is not a valid name; use 1 to 100 letters, digits, '-', '_' or '.', " +
-                    "and not only dots.");
+                    $"and not only dots.{advice}");
             }
         });
         return argument;
@@ -182,7 +182,8 @@ internal static class Parsers
         $"An election, a partition set, a group, or a comma-separated list of them; * and ? are wildcards. {remark}",
         isOptional: true,
         value => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is [_, ..] names
-            && names.All(pattern => NameSyntax.IsValidElection(pattern.Replace('*', 'x').Replace('?', 'x'))));
+            && names.All(pattern => NameSyntax.IsValidElection(pattern.Replace('*', 'x').Replace('?', 'x'))),
+        $" To name an election by its key, specify its group and {GroupKeyOption.Name}.");
 
     public static Option<string?> NameOption(string name, string description, string helpName = "member")
     {

@@ -4,6 +4,7 @@ namespace Failover.Cli.CommandLine;
 internal sealed class SelectorOptions
 {
     private readonly Argument<string>? _argument;
+    private readonly GroupKeyOption _key;
 
     private readonly Option<string[]> _names = new("--name")
     {
@@ -35,6 +36,8 @@ internal sealed class SelectorOptions
         {
             command.Options.Add(option);
         }
+
+        _key = new GroupKeyOption(command);
     }
 
     /// <summary>Whether a command line without a selector means all elections, instead of the only one.</summary>
@@ -43,8 +46,8 @@ internal sealed class SelectorOptions
     /// <summary>Removes one of the options from a command in which its name has another meaning.</summary>
     public static void Omit(Command command, string name) => command.Options.Remove(command.Options.Single(option => option.Name == name));
 
-    /// <summary>Returns the argument as typed, or an empty string.</summary>
-    public string ArgumentOf(Call call) => _argument is null ? "" : call.Get(_argument);
+    /// <summary>Returns the argument as typed, or the election of its key, or an empty string.</summary>
+    public string ArgumentOf(Call call) => _argument is not null && call.Get(_argument) is [_, ..] name ? _key.Apply(call, name)! : "";
 
     /// <summary>Whether the argument or an option is specified.</summary>
     public bool IsSet(Call call) => !Named(call).IsEmpty || !Narrowed(call).IsEmpty;
@@ -122,8 +125,17 @@ internal sealed class SelectorOptions
     /// <summary>Returns the part of the status that <see cref="Select(Call, ClusterStatus)"/> needs.</summary>
     public StatusScope ScopeOf(Call call) => new(Narrowed(call) with { Names = [.. Named(call).Names, .. Narrowed(call).Names] });
 
-    /// <summary>Returns the selector of <c>--name</c> alone.</summary>
-    public ElectionSelector NamesOf(Call call) => new() { Names = call.Get(_names) ?? [] };
+    /// <summary>Returns the selector of <c>--name</c> alone. If there is no argument, it names the group of a key.</summary>
+    public ElectionSelector NamesOf(Call call)
+    {
+        var names = call.Get(_names) is [_, ..] lists ? string.Join(',', lists) : null;
+        if (ArgumentOf(call).Length == 0)
+        {
+            names = _key.Apply(call, names);
+        }
+
+        return new ElectionSelector { Names = names is null ? [] : [names] };
+    }
 
     /// <summary>Returns the selection as arguments for another command.</summary>
     public string WordsOf(Call call)
@@ -152,13 +164,7 @@ internal sealed class SelectorOptions
         }
         catch (ElectionSelectorException error) when (error is { Outcome: OperatorOutcome.NotFound, Value: { } name })
         {
-            var unmatched = new ElectionSelector { Names = [name] };
-            string[] names = [.. status.Elections.Select(item => item.Partition?.Set ?? item.Group ?? item.Name).Distinct()];
-            throw NotFound(
-                $"No election matches '{name}'.",
-                status.RejectedRegistrations.FirstOrDefault(rejection => unmatched.MatchesName(rejection.Name)) is { } cause
-                    ? [cause.Describe()]
-                    : [Spelling.Suggest(name, names, "election"), "To match part of a name, use * as a wildcard."]);
+            throw NotFound($"No election matches '{name}'.", KnownNames.ExplainUnmatched(name, status));
         }
         catch (ElectionSelectorException error)
         {

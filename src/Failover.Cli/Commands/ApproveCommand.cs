@@ -56,7 +56,8 @@ internal sealed class ApproveCommand : DecisionCommand
 
     protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed)
     {
-        var whom = (candidate ?? proposed) is { } name ? $"promote {name} in {election}" : $"decide on {election}";
+        var shown = ElectionNames.Display(election);
+        var whom = (candidate ?? proposed) is { } name ? $"promote {name} in {shown}" : $"decide on {shown}";
         var isForced = Change.IsForced(call);
         return Plan.ForElection(
             election,

@@ -10,6 +10,7 @@ internal sealed class AuditExportCommand : CliCommand
         "--election", "Export only this election's records. The file then has gaps and cannot be verified.", "name");
     private readonly Option<string?> _file = Parsers.Text(
         "--file", "The file to write, which must not exist. Default: standard output.", 4_096, "file");
+    private readonly GroupKeyOption _key;
 
     public AuditExportCommand()
         : base(
@@ -20,6 +21,7 @@ internal sealed class AuditExportCommand : CliCommand
     {
         Options.Add(_after);
         Options.Add(_election);
+        _key = new GroupKeyOption(this);
         Options.Add(_file);
     }
 
@@ -63,13 +65,14 @@ internal sealed class AuditExportCommand : CliCommand
 
     private async Task<long> WriteAsync(Call call, TextWriter writer, CancellationToken cancellationToken)
     {
+        var election = _key.Apply(call, call.Get(_election));
         StatusView.Warn(call.Printer, await call.GetStatusAsync(StatusScope.NoElections, cancellationToken), isOutputData: true);
         var count = 0L;
-        await foreach (var record in AuditReader.ReadAllAsync(call, call.Get(_after) ?? 0, call.Get(_election), cancellationToken))
+        await foreach (var record in AuditReader.ReadAllAsync(call, call.Get(_after) ?? 0, election, cancellationToken))
         {
             if (count == 0
                 && call.Get(_after) is { } after
-                && call.Get(_election) is null
+                && election is null
                 && record.Number != after + 1
                 && await call.SeesAllAsync(cancellationToken))
             {

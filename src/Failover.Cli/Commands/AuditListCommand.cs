@@ -19,6 +19,7 @@ internal sealed class AuditListCommand : CliCommand
     {
         Description = "Stream new records until Ctrl+C, reconnecting to another member if this one fails.",
     };
+    private readonly GroupKeyOption _key;
 
     public AuditListCommand()
         : base(
@@ -30,6 +31,7 @@ internal sealed class AuditListCommand : CliCommand
             new Example("audit list --follow --output json", "Every new record as a line of JSON."))
     {
         Options.Add(_election);
+        _key = new GroupKeyOption(this);
         Options.Add(_after);
         Options.Add(_limit);
         Options.Add(_decisions);
@@ -38,7 +40,7 @@ internal sealed class AuditListCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var election = call.Get(_election);
+        var election = _key.Apply(call, call.Get(_election));
         var limit = call.Get(_limit) ?? DefaultLimit;
         var status = await call.GetStatusAndWarnAsync(ScopeOf(election), cancellationToken);
         var newest = call.Get(_after) is null ? status.AuditCount : 0;
@@ -119,6 +121,7 @@ internal sealed class AuditListCommand : CliCommand
         }
 
         call.Printer.TryFlush();
+        var election = _key.Apply(call, call.Get(_election));
         var next = after + 1;
         bool? seesAll = null;
         await foreach (var streamEvent in new EventStream(call.Client, call.Printer, call.Clock).FollowAsync(after, cancellationToken))
@@ -138,7 +141,7 @@ internal sealed class AuditListCommand : CliCommand
             }
 
             next = record.Number + 1;
-            if (AuditReader.Concerns(record, call.Get(_election), status)
+            if (AuditReader.Concerns(record, election, status)
                 && (!call.Get(_decisions) || OperatorDecisions.IsDecision(record)))
             {
                 Print(call, record);

@@ -15,6 +15,12 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     /// <summary>The advice after a failure.</summary>
     public string NextStep { get; private init; } = "To review the current state: failover status";
 
+    /// <summary>Given a group's name, states that the command does not cover its later keys; null if that is obvious.</summary>
+    public Func<string, string>? LaterKeys { get; init; }
+
+    /// <summary>A consequence to state after the command has changed an election, or null.</summary>
+    public string? Consequence { get; init; }
+
     /// <summary>Returns the wording of a decision on promotion requests.</summary>
     public static BulkWording ForRequests(Func<string, string> prompt, string verb) => new(prompt, verb)
     {

@@ -59,5 +59,6 @@ internal sealed class DrillCommand : ElectionCommand
         election,
         "drill",
         new TargetBody { Target = target, ExpectedTerm = call.Get(_term) },
-        $"Rehearse a failover of {election} to {target ?? "the best other candidate"} and back? Each handover briefly leaves no leader.");
+        $"Rehearse a failover of {ElectionNames.Display(election)} to {target ?? "the best other candidate"} and back? " +
+        "Each handover briefly leaves no leader.");
 }

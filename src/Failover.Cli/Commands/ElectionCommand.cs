@@ -170,7 +170,14 @@ internal abstract class ElectionCommand : ClusterCommand
         var sender = new BulkSender(call, KeyOf(call), body => Complete(call, body));
         ElectionReport[] reports = [.. selection.Failures, .. await sender.SendAsync(steps, cancellationToken)];
         var isDryRun = call.Get(Change.DryRun);
-        BulkResultView.Print(call.Printer, reports, wording.Verb, wording.Noun, isDryRun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
+        BulkResultView.Print(call.Printer, reports, wording.Verb, wording.Noun, isDryRun);
+        var hasChanged = !isDryRun && reports.Any(report => report.Outcome == OperatorOutcome.Done);
+        if (hasChanged && !call.IsJson && wording.Consequence is { } consequence)
+        {
+            call.Printer.Line(Advice.PiecesOf(consequence));
+        }
+
+        BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
         if (!call.IsJson && !isDryRun)
         {
             await ImpactReport.ReportAsync(call, released, cancellationToken);
@@ -193,6 +200,14 @@ internal abstract class ElectionCommand : ClusterCommand
         else if (elections.Length == 0 && selection.Failures.Count == 0)
         {
             call.Printer.Line(wording.Empty);
+        }
+
+        if (wording.LaterKeys is { } describe)
+        {
+            foreach (var group in selection.Elections.Select(election => election.Group).OfType<string>().Distinct())
+            {
+                call.Printer.Line(Piece.Warning(describe(group)));
+            }
         }
     }
 

@@ -68,9 +68,14 @@ internal sealed class ExplainCommand : CliCommand
         }
 
         var grid = new Grid("ELECTION", "TERM", "EXPLANATION");
-        explanations.ForEach(one => grid.Add(Piece.Strong(one.Election), Words.Number(one.Term), one.Summary));
+        foreach (var one in explanations)
+        {
+            grid.Add(Piece.Strong(ElectionNames.Display(one.Election)), Words.Number(one.Term), ElectionNames.DisplayIn(one.Summary));
+        }
+
         call.Printer.Grid(grid);
-        if (selected.Count - explanations.Count is > 0 and var omitted)
+        var omitted = selected.Count - explanations.Count;
+        if (omitted > 0)
         {
             call.Printer.Line(Piece.Quiet($"… and {CountText.Of(omitted, "more election")}. Use --state, --member or --output json."));
         }
@@ -85,12 +90,12 @@ internal sealed class ExplainCommand : CliCommand
         }
 
         call.Printer.Line(
-            Piece.Strong(explanation.Election),
+            Piece.Strong(ElectionNames.Display(explanation.Election)),
             $", term {Words.Number(explanation.Term)}, according to coordinator {explanation.Coordinator}:");
-        call.Printer.Line(explanation.Summary);
+        call.Printer.Line(ElectionNames.DisplayIn(explanation.Summary));
         foreach (var detail in explanation.Details)
         {
-            call.Printer.Line("- ", detail);
+            call.Printer.Line("- ", ElectionNames.DisplayIn(detail));
         }
 
         if (explanation.NextStep is { } next && !next.StartsWith("explain ", StringComparison.Ordinal))

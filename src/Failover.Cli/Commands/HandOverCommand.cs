@@ -27,7 +27,11 @@ internal sealed class HandOverCommand : ElectionCommand
     protected override BulkWording WordingOf(Call call) => new(
         count => $"Hand over {count} to {CandidateOf(call) ?? "the best other candidates"}? Each has no leader during its handover.",
         "handed over",
-        CandidateOf(call) is { } target ? $"vacant, or already led by {target}" : "vacant");
+        CandidateOf(call) is { } target ? $"vacant, or already led by {target}" : "vacant")
+    {
+        Consequence = "Balancing skips the new leaders, because an operator chose them. " +
+            "To move them too: failover balance --include-chosen",
+    };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
         BulkStep.Of(BulkForms.HandOver, new BulkTargetBody { Target = CandidateOf(call, election) }, election);
@@ -44,5 +48,5 @@ internal sealed class HandOverCommand : ElectionCommand
         election,
         "hand-over",
         new TargetBody { Target = target, ExpectedTerm = call.Get(_term) },
-        $"Hand over {election} to {target ?? "the best other candidate"}? There is no leader during the handover.");
+        $"Hand over {ElectionNames.Display(election)} to {target ?? "the best other candidate"}? There is no leader during the handover.");
 }

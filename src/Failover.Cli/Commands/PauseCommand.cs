@@ -17,7 +17,10 @@ internal sealed class PauseCommand : ElectionCommand
         Options.Add(_for);
     }
 
-    protected override BulkWording WordingOf(Call call) => new(count => $"Pause {count}?", "paused", "already paused");
+    protected override BulkWording WordingOf(Call call) => new(count => $"Pause {count}?", "paused", "already paused")
+    {
+        LaterKeys = group => $"Keys that the group {group} gains later are not paused.",
+    };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
         BulkStep.Of(BulkForms.Pause, new BulkPauseBody { DurationMs = DurationMsOf(call) }, election);
@@ -25,7 +28,7 @@ internal sealed class PauseCommand : ElectionCommand
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "pause", new PauseBody { DurationMs = DurationMsOf(call) }, $"Pause {election}?");
+        Plan.ForElection(election, "pause", new PauseBody { DurationMs = DurationMsOf(call) }, prompt: "");
 
     private long? DurationMsOf(Call call) => (long?)call.Get(_for)?.TotalMilliseconds;
 }

@@ -23,7 +23,7 @@ internal abstract class PolicyCommand : ElectionCommand
     /// <summary>Returns the prompt for changing the policy of the given elections.</summary>
     protected abstract string PromptFor(string elections);
 
-    protected sealed override BulkWording WordingOf(Call call) => new(PromptFor, "changed");
+    protected override BulkWording WordingOf(Call call) => new(PromptFor, "changed");
 
     protected sealed override BulkStep? StepOf(Call call, ElectionStatus election)
     {
@@ -35,10 +35,8 @@ internal abstract class PolicyCommand : ElectionCommand
     {
         var revision = call.Get(_revision) ?? election.PolicyRevision;
         var body = BodyOf(call, election) with { ExpectedRevision = revision };
-        return Plan.ForElection(election.Name, "policy", body, PromptFor($"{election.Name}, revision {Words.Number(revision)}")) with
-        {
-            Pins = [("--expected-revision", Words.Number(revision))],
-        };
+        var prompt = PromptFor($"{ElectionNames.Display(election.Name)}, revision {Words.Number(revision)}");
+        return Plan.ForElection(election.Name, "policy", body, prompt) with { Pins = [("--expected-revision", Words.Number(revision))] };
     }
 
     protected sealed override Plan? MakePlan(Call call, string election) => null;

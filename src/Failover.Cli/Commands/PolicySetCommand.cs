@@ -22,5 +22,11 @@ internal sealed class PolicySetCommand : PolicyCommand
 
     protected override PolicyBody BodyOf(Call call, ElectionStatus election) => new() { Policy = _options.Apply(call, election.Policy) };
 
+    protected override BulkWording WordingOf(Call call) => base.WordingOf(call) with
+    {
+        LaterKeys = group => $"Keys that the group {group} gains later do not get this policy. " +
+            $"To cover them, set Failover:Elections:{group}:Promotion on every member that joins the group.",
+    };
+
     protected override string PromptFor(string elections) => $"Change the policy of {elections}?";
 }

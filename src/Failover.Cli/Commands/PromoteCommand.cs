@@ -73,7 +73,7 @@ internal sealed class PromoteCommand : ElectionCommand
 
         if (call.Get(_term) is null)
         {
-            call.Printer.Line(Piece.Strong(election.Name), ": ", ElectionView.Headline(election));
+            call.Printer.Line(Piece.Strong(ElectionNames.Display(election.Name)), ": ", ElectionView.Headline(election));
         }
 
         // A dry run gets the same information from the coordinator.
@@ -85,7 +85,10 @@ internal sealed class PromoteCommand : ElectionCommand
         var led = new StatusScope(new ElectionSelector { Member = leader, State = "led" });
         var elections = (await call.GetStatusAsync(led, cancellationToken)).Elections;
         string[] others =
-            [.. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name).Select(other => other.Name)];
+        [
+            .. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name)
+                .Select(other => ElectionNames.Display(other.Name)),
+        ];
         if (others.Length > 0)
         {
             call.Printer.Note(Piece.Warning(
@@ -114,7 +117,7 @@ internal sealed class PromoteCommand : ElectionCommand
 
     private Plan MakePlan(Call call, string election, string candidate, long term, string deposes)
     {
-        var prompt = $"{deposes}promote {candidate} in {election}, after term {Words.Number(term)}?";
+        var prompt = $"{deposes}promote {candidate} in {ElectionNames.Display(election)}, after term {Words.Number(term)}?";
         return Plan.ForElection(
             election,
             "promote",

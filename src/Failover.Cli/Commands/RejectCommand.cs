@@ -18,7 +18,7 @@ internal sealed class RejectCommand() : DecisionCommand(
 
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
-        if (elections.Where(IsLastCandidate).Select(election => election.Name).ToArray() is [_, ..] names)
+        if (elections.Where(IsLastCandidate).Select(election => ElectionNames.Display(election.Name)).ToArray() is [_, ..] names)
         {
             call.Printer.Note(Piece.Bad(
                 $"There is no other candidate. {Words.List(names, max: 3)} will have no leader until one joins or you promote a member."));
@@ -36,7 +36,7 @@ internal sealed class RejectCommand() : DecisionCommand(
             "reject",
             new RejectBody { Request = request, Revision = revision },
             $"Reject request {Words.Number(request)}, revision {Words.Number(revision)}" +
-            (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {election}?"));
+            (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {ElectionNames.Display(election)}?"));
 
     protected override async Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
@@ -56,7 +56,7 @@ internal sealed class RejectCommand() : DecisionCommand(
         }
         else
         {
-            call.Printer.Line(Piece.Strong(now.Name), ": ", ElectionView.Headline(now));
+            call.Printer.Line(Piece.Strong(ElectionNames.Display(now.Name)), ": ", ElectionView.Headline(now));
         }
     }
 }

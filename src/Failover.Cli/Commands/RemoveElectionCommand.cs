@@ -36,7 +36,7 @@ internal sealed class RemoveElectionCommand : ElectionCommand
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "remove", new PlainBody(), $"Remove {election}?");
+        Plan.ForElection(election, "remove", new PlainBody(), $"Remove {ElectionNames.Display(election)}?");
 
     protected override async Task ChangeOneAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {

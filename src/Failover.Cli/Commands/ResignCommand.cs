@@ -29,6 +29,9 @@ internal sealed class ResignCommand : ElectionCommand
 
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
-    protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "resign", new ResignBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");
+    protected override Plan MakePlan(Call call, string election) => Plan.ForElection(
+        election,
+        "resign",
+        new ResignBody { ExpectedTerm = call.Get(_term) },
+        $"Make the leader of {ElectionNames.Display(election)} resign?");
 }

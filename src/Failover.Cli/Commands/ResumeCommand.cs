@@ -16,5 +16,5 @@ internal sealed class ResumeCommand() : ElectionCommand(
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "resume", new PlainBody(), $"Resume {election}?");
+        Plan.ForElection(election, "resume", new PlainBody(), prompt: "");
 }

@@ -95,7 +95,8 @@ internal sealed class WaitCommand : CliCommand
                 var others = pending.Length > 1 ? $" Also waiting for {CountText.Of(pending.Length - 1, "other election")}." : "";
                 throw new CliException(
                     ExitCode.ConditionNotMet,
-                    $"Timed out after {DurationText.Format(call.Timeout)}. {first.Name} now: {ElectionView.Headline(first).Text}.{others}")
+                    $"Timed out after {DurationText.Format(call.Timeout)}. " +
+                    $"{ElectionNames.Display(first.Name)} now: {ElectionView.Headline(first).Text}.{others}")
                 {
                     Election = first.Name,
                     Next = [first.Outage ?? $"See why: failover explain {ShellWords.Quote(first.Name)}"],
@@ -183,7 +184,7 @@ internal sealed class WaitCommand : CliCommand
             return;
         }
 
-        call.Printer.Line(Piece.Strong(election.Name), ": ", ElectionView.Headline(election));
+        call.Printer.Line(Piece.Strong(ElectionNames.Display(election.Name)), ": ", ElectionView.Headline(election));
         if (election.Leader is null)
         {
             VacancyView.Print(call.Printer, election, call.Clock);

@@ -87,7 +87,8 @@ internal static class HandlerFactory
             var wrong = error.Part == CertificatePart.Certificate ? file : keyFile ?? file;
             throw CliException.Usage(
                 $"The client certificate cannot be read: {wrong}: {error.Message}",
-                "--cert must be a PEM file with the certificate, and --key a PEM file with its unencrypted private key.");
+                "--cert must be a PEM file with the certificate, and --key a PEM file with its unencrypted private key.",
+                $"With a client certificate, pass the key of a group's election with {GroupKeyOption.Name}.");
         }
     }
 

@@ -6,30 +6,31 @@ internal static class BulkResultView
     private const int MaxSuccesses = 3;
 
     /// <summary>Prints the results. The verb is in the past tense, such as <c>approved</c>, and the noun is what it applies to.</summary>
-    /// <exception cref="CliException">The command failed for at least one election.</exception>
-    public static void Print(
-        Printer printer, IReadOnlyList<ElectionReport> reports, string verb, string noun, bool isDryRun, IReadOnlyList<string> next)
+    public static void Print(Printer printer, IReadOnlyList<ElectionReport> reports, string verb, string noun, bool isDryRun)
     {
-        var byResult = reports.ToLookup(report => report.Outcome == OperatorOutcome.Done);
-        ElectionReport[] done = [.. byResult[true]], failed = [.. byResult[false]];
         if (printer.IsJson)
         {
             printer.Json(reports, CliJson.Default.IReadOnlyListElectionReport);
-        }
-        else
-        {
-            PrintLines(printer, done, MaxSuccesses, _ => ResultView.Verdict(isDryRun));
-            PrintLines(
-                printer,
-                failed,
-                GroupedGrid.MaxRows,
-                outcome => Piece.Bad(outcome == OperatorOutcome.Unknown ? "Unconfirmed: " : $"Not {verb}: "));
-            if (done.Length > 0)
-            {
-                printer.Line($"{CountText.Of(done.Length, noun)} {(isDryRun ? "would be " : "")}{verb}.");
-            }
+            return;
         }
 
+        ElectionReport[] done = [.. reports.Where(IsDone)];
+        PrintLines(printer, done, MaxSuccesses, _ => ResultView.Verdict(isDryRun));
+        PrintLines(
+            printer,
+            [.. reports.Where(report => !IsDone(report))],
+            GroupedGrid.MaxRows,
+            outcome => Piece.Bad(outcome == OperatorOutcome.Unknown ? "Unconfirmed: " : $"Not {verb}: "));
+        if (done.Length > 0)
+        {
+            printer.Line($"{CountText.Of(done.Length, noun)} {(isDryRun ? "would be " : "")}{verb}.");
+        }
+    }
+
+    /// <exception cref="CliException">The command failed for at least one election.</exception>
+    public static void ThrowIfFailed(IReadOnlyList<ElectionReport> reports, string verb, string noun, IReadOnlyList<string> next)
+    {
+        ElectionReport[] failed = [.. reports.Where(report => !IsDone(report))];
         if (failed.Length > 0)
         {
             // A conflict needs only a new review, so any other failure determines the exit code.
@@ -47,8 +48,8 @@ internal static class BulkResultView
         var groups = reports.GroupBy(report => (report.Outcome, report.Message)).ToArray();
         foreach (var group in groups.Take(max))
         {
-            var names = Words.List([.. group.Select(report => report.Election).OfType<string>()], max: 3);
-            printer.Line(verdict(group.Key.Outcome), names.Length == 0 ? "" : $"{names}: ", ResultView.Sentence(group.Key.Message));
+            var subject = SubjectOf([.. group.Select(report => report.Election).OfType<string>()], group.Key.Message);
+            printer.Line(verdict(group.Key.Outcome), subject, ResultView.Sentence(group.Key.Message));
         }
 
         if (groups.Length > max)
@@ -56,6 +57,15 @@ internal static class BulkResultView
             printer.Line(Piece.Quiet($"… and {Words.Number(groups.Skip(max).Sum(group => group.Count()))} more."));
         }
     }
+
+    /// <summary>Returns the names to print before a message. Most messages name their election, which is then not repeated.</summary>
+    private static string SubjectOf(string[] elections, string message)
+    {
+        var isNamed = elections is [var only] && message.Split(' ', ',', ':', ';', '\'').Contains(only);
+        return isNamed || elections.Length == 0 ? "" : $"{Words.List([.. elections.Select(ElectionNames.Display)], max: 3)}: ";
+    }
+
+    private static bool IsDone(ElectionReport report) => report.Outcome == OperatorOutcome.Done;
 
     private static int ExitCodeOf(ElectionReport report) => report.Outcome is { } known ? ExitCode.Of(known) : ExitCode.Failed;
 }

@@ -79,7 +79,7 @@ public sealed class SelectorTests : IAsyncLifetime, IDisposable
         Assert.Equal(8, await CountAsync("approve orders.1? --name *2,*3,*4,*5,*6,*7,*8,*9 --yes"));
         await RunAsync("wait orders.2?,orders.19");
 
-        Assert.Contains("Not removed: orders: ", await RunAsync("remove-election ord* --reason x", exitCode: 4), StringComparison.Ordinal);
+        Assert.Contains("Not removed: orders is in use", await RunAsync("remove-election ord* --reason x", exitCode: 4), StringComparison.Ordinal);
     }
 
     [Fact]

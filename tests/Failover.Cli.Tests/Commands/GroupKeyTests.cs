@@ -1,0 +1,123 @@
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>Commands on a group whose keys differ in case, or look like a pattern or like the stored name of another key.</summary>
+public sealed class GroupKeyTests
+{
+    private static readonly string[] Keys = ["acme", "Acme", "my_shop", "my_5fshop", "*", "a,b", " Zoë "];
+
+    public static TheoryData<string> AllKeys => [.. Keys];
+
+    [Theory]
+    [MemberData(nameof(AllKeys))]
+    public async Task A_key_names_exactly_its_election(string key)
+    {
+        foreach (var option in new[] { "--key", "--group-key" })
+        {
+            await using var member = await StartAsync();
+
+            Assert.Equal(0, await new Tool(member).RunAsync("pause", "Tenant", option, key, "--reason", "x"));
+
+            Assert.Equal($"/failover/elections/{new ElectionKey("tenant", key).Election}/pause", Assert.Single(member.Acts).Path);
+        }
+    }
+
+    [Theory]
+    [InlineData("elections tenant")]
+    [InlineData("requests tenant")]
+    [InlineData("policy show tenant")]
+    [InlineData("wait tenant")]
+    [InlineData("status --name tenant")]
+    [InlineData("hand-over tenant --dry-run")]
+    [InlineData("audit list --election tenant")]
+    [InlineData("audit export --election tenant")]
+    public async Task Every_kind_of_command_accepts_a_key(string line)
+    {
+        await using var member = await StartAsync();
+
+        Assert.Equal(0, await new Tool(member).RunAsync([.. line.Split(' '), "--key", "Acme"]));
+
+        Assert.Contains(member.Received, request => $"{request.Path}{request.Query}".Contains("tenant~_41cme", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("tenant~my_5fshop", "tenant~my_5fshop")]
+    [InlineData("TENANT~acme", "tenant~acme")]
+    public async Task A_stored_name_means_that_election(string typed, string election)
+    {
+        await using var member = await StartAsync();
+
+        Assert.Equal(0, await new Tool(member).RunAsync("pause", typed, "--reason", "x"));
+
+        Assert.Equal($"/failover/elections/{election}/pause", Assert.Single(member.Acts).Path);
+    }
+
+    [Theory]
+    [InlineData("pause tenant~Acme --reason x", 1, "The election of that key has the name 'tenant~_41cme'.")]
+    [InlineData("pause tenant~ACME --reason x", 1, "The group tenant has no such key.")]
+    [InlineData("pause tenant~A* --reason x", 1, "No election matches 'tenant~A*'.")]
+    [InlineData("explain my_shop", 1, "The election of that key has the name 'tenant~my_5fshop'.")]
+    [InlineData("explain tennant --key acme", 1, "The group 'tennant' is misspelt")]
+    [InlineData("explain tennant", 1, "Did you mean tenant?")]
+    [InlineData("explain tenant~Zoë", 2, "specify its group and --group-key")]
+    [InlineData("pause ten* --key acme --reason x", 2, "exactly one election group")]
+    [InlineData("approve --all --key acme --yes", 2, "exactly one election group")]
+    [InlineData("pause tenant --group-key  --reason x", 2, "A key has 1 to 1024 characters")]
+    [InlineData("pause tenant --cert missing.pem --key acme --reason x", 2, "election with --group-key")]
+    public async Task A_mistake_names_its_cause_and_changes_no_other_election(string line, int exitCode, string advice)
+    {
+        await using var member = await StartAsync();
+        string[] unknown = ["/failover/elections/tenant~Acme/pause", "/failover/elections/tenant~ACME/pause"];
+        foreach (var path in unknown)
+        {
+            member.Always($"POST {path["/failover/".Length..]}", Reply.Problem(404, OperatorOutcome.NotFound, "there is no such election"));
+        }
+
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(advice, tool.Error.Text, StringComparison.Ordinal);
+        Assert.All(member.Acts, act => Assert.Contains(act.Path, unknown));
+    }
+
+    [Fact]
+    public async Task Prompts_and_results_show_the_key_once()
+    {
+        await using var member = await StartAsync();
+        member.Always("POST elections/tenant~_41cme/pause", Reply.Done("tenant~_41cme is paused"));
+        var (one, several) = (new Tool(member) { Answer = "n" }, new Tool(member));
+
+        Assert.Equal(1, await one.RunAsync("hand-over", "tenant", "--key", "Acme"));
+        Assert.Equal(0, await several.RunAsync("pause", "tenant~_41*", "--reason", "x"));
+
+        Assert.Contains("Hand over tenant[\"Acme\"] to", one.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Done: tenant[\"Acme\"] is paused.", several.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("pause tenant --reason x", "Keys that the group tenant gains later are not paused.")]
+    [InlineData("policy set tenant --approvals 2 --reason x --yes", "gains later do not get this policy. To cover them, set Failover:Elections:tenant:Promotion")]
+    [InlineData("hand-over tenant --yes", "To move them too: failover balance --include-chosen")]
+    public async Task A_command_on_a_group_states_what_it_means_for_later(string line, string expected)
+    {
+        await using var member = await StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(expected, tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    private static async Task<FakeMember> StartAsync()
+    {
+        ElectionStatus[] elections = [.. Keys.Select(key => FakeCluster.Led("n1", 5) with { Name = new ElectionKey("tenant", key).Election })];
+        var member = await FakeMember.StartAsync();
+        member.Always("GET status", Reply.Json(new FakeCluster().Status with { Elections = elections }, FailoverJson.Default.ClusterStatus));
+        foreach (var election in elections)
+        {
+            member.Always($"GET elections/{election.Name}", Reply.Json(election, FailoverJson.Default.ElectionStatus));
+        }
+
+        return member;
+    }
+}
