@@ -5,8 +5,32 @@ namespace Failover.Cli.CommandLine;
 /// <summary>Builds error messages, with suggestions, for unknown commands and options.</summary>
 internal static class UsageErrors
 {
+    /// <summary>Names that users try for an option, which are too different for a spelling suggestion.</summary>
+    private static readonly Dictionary<string, string[]> Synonyms = new(StringComparer.Ordinal)
+    {
+        ["--to"] = ["--target", "--candidate"],
+        ["--target"] = ["--candidate"],
+        ["--candidate"] = ["--target"],
+        ["--policy"] = ["--name"],
+        ["--election"] = ["--name"],
+        ["--group"] = ["--name"],
+        ["--duration"] = ["--for"],
+    };
+
     /// <summary>Returns the message for the first unrecognized argument, or null if there is none.</summary>
-    public static string? Explain(ParseResult parse) => parse.UnmatchedTokens is [var typed, ..] ? Explain(parse, typed) : null;
+    public static string? Explain(ParseResult parse)
+    {
+        if (parse.UnmatchedTokens is not [var unmatched, ..])
+        {
+            return null;
+        }
+
+        // An unknown option is taken for an omitted argument, which leaves the option's value unmatched.
+        var values = parse.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens);
+        var hasLiterals = parse.Tokens.Any(token => token.Type == TokenType.DoubleDash);
+        var option = hasLiterals ? null : values.FirstOrDefault(token => token.Value.StartsWith("--", StringComparison.Ordinal));
+        return Explain(parse, option?.Value ?? unmatched);
+    }
 
     /// <summary>Returns the error message for one unrecognized argument.</summary>
     public static string Explain(ParseResult parse, string typed)
@@ -14,18 +38,52 @@ internal static class UsageErrors
         var command = parse.CommandResult.Command;
         if (typed.StartsWith('-'))
         {
-            var options = OptionsOf(parse.CommandResult).Where(option => !option.Hidden).Select(option => option.Name);
-            return $"Unknown option {typed}.{Suggest(Spelling.FindClosest(typed, options))}";
+            return $"Unknown option {typed}.{AdviseOnOption(parse.CommandResult, typed.Split('=')[0])}";
         }
 
         if (command is CliCommand { Subcommands.Count: 0 })
         {
-            return $"Unexpected argument: {typed}. Quote values that contain spaces: --reason 'new kernel'.";
+            return $"Unexpected argument: {typed}.{AdviseOnArgument(parse, typed)}";
         }
 
         var words = command.Subcommands.Where(child => !child.Hidden).Select(child => child.Name).ToArray();
         var match = typed is "version" or "help" && command is RootCommand ? $"--{typed}" : Spelling.FindClosest(typed, words);
         return $"Unknown command '{typed}'.{Suggest(match) ?? $" Available commands: {string.Join(", ", words)}."}";
+    }
+
+    private static string? AdviseOnOption(CommandResult result, string typed)
+    {
+        if (result.Command.Arguments.FirstOrDefault(argument => $"--{argument.Name}" == typed) is { } meant)
+        {
+            return $" The {meant.Name} is an argument of {result.Command.Name}, so omit {typed}.";
+        }
+
+        string[] options = [.. OptionsOf(result).Where(option => !option.Hidden).Select(option => option.Name)];
+        return Suggest(Synonyms.GetValueOrDefault(typed, []).Intersect(options).FirstOrDefault() ?? Spelling.FindClosest(typed, options));
+    }
+
+    private static string AdviseOnArgument(ParseResult parse, string typed)
+    {
+        var command = parse.CommandResult.Command;
+        var previous = parse.Tokens.TakeWhile(token => token.Value != typed).LastOrDefault(token => token.Type == TokenType.Option);
+        if (previous?.Value is "--reason" or "--key" or GroupKeyOption.Name)
+        {
+            return $" Quote values that contain spaces: {previous.Value} 'two words'.";
+        }
+
+        if (command.Options.Any(option => option.Name == "--election"))
+        {
+            return $" To select an election, use --election {ShellWords.Quote(typed)}.";
+        }
+
+        if (!command.Options.Any(option => option.Name == GroupKeyOption.Name))
+        {
+            return "";
+        }
+
+        return command.Arguments.Count == 0
+            ? $" To select elections, use --name {ShellWords.Quote(typed)}."
+            : $" Separate several elections with commas, or pass a group's key with {GroupKeyOption.Name}.";
     }
 
     private static string? Suggest(string? match) => match is null ? null : $" Did you mean {match}?";

@@ -14,6 +14,14 @@ public sealed class TypoTests
     [InlineData("members add n4 --address :7101 --reason x", "--address: ':7101' is not an address")]
     [InlineData("status --chekc", "Unknown option --chekc. Did you mean --check?")]
     [InlineData("drain n1 --reason new kernel", "Unexpected argument: kernel. Quote values that contain spaces")]
+    [InlineData("status tenant", "Unexpected argument: tenant. To select elections, use --name tenant.")]
+    [InlineData("audit list orders", "To select an election, use --election orders.")]
+    [InlineData("pause A B", "Unexpected argument: B. Separate several elections with commas")]
+    [InlineData("drain --member web2", "Unknown option --member. The member is an argument of drain, so omit --member.")]
+    [InlineData("pause --election orders", "The election is an argument of pause")]
+    [InlineData("hand-over dispatcher --to n2", "Unknown option --to. Did you mean --target?")]
+    [InlineData("hand-over --to n2", "Unknown option --to. Did you mean --target?")]
+    [InlineData("policy set dispatcher --policy automatic", "Unknown option --policy. Did you mean --name?")]
     public async Task A_mistyped_command_gets_a_suggestion(string line, string message)
     {
         var tool = new Tool();
