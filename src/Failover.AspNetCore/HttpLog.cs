@@ -45,8 +45,8 @@ internal static partial class HttpLog
         this ILogger logger, string actor, string method, string? address, string key, int moved, int moves);
 
     [LoggerMessage(5020, LogLevel.Information,
-        "{Actor} ({Method}, {Address}) requested {Verb} of {Elections} elections with key {Key}: {Done} done, {Failed} failed, " +
-        "{Denied} denied.")]
+        "{Actor} ({Method}, {Address}) requested {Verb} in bulk with key {Key}. Elections: {Elections} in total, {Done} done, " +
+        "{Failed} failed, {Denied} denied.")]
     public static partial void BulkExecuted(
         this ILogger logger,
         string actor,

@@ -4,5 +4,5 @@ namespace Failover.Shared;
 internal static class CountText
 {
     /// <summary>For example <c>1 approval</c> or <c>2 approvals</c>.</summary>
-    public static string Of(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
+    public static string Of(long count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 }

@@ -51,11 +51,11 @@ internal sealed class CommandHandler(ManagementApi api)
             actor,
             caller.Method,
             caller.Address,
-            command.Verb,
+            request.DryRun ? $"a dry run of {command.Verb}" : command.Verb,
             RequestValues.ReadName(context),
             request.By.Key,
             result.Outcome,
-            result.Message);
+            ResultText.WithoutDryRun(result.Message));
         if (!caller.Elections.SeesAll && result is { Outcome: OperatorOutcome.NotFound, Election: not null, Request: 0 })
         {
             // The election was removed after the access check, and the coordinator's message lists hidden elections.

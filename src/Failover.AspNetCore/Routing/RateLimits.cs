@@ -1,6 +1,7 @@
 using System.Threading.RateLimiting;
 using Failover.AspNetCore.Access;
 using Failover.AspNetCore.Responses;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Routing;
@@ -48,7 +49,9 @@ internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
         using var permit = await (isCommand ? _commands : _reads).AcquireAsync(caller, permits, cancellationToken);
         if (!permit.IsAcquired)
         {
-            var max = isCommand ? $"{options.MaxCommandsPerMinute} commands" : $"{options.MaxReadsPerMinute} requests";
+            var max = isCommand
+                ? CountText.Of(options.MaxCommandsPerMinute, "command")
+                : CountText.Of(options.MaxReadsPerMinute, "request");
             throw new ProblemException(
                 StatusCodes.Status429TooManyRequests,
                 $"you have sent more than {max} in a minute to this member; the request was not executed, so retry it shortly");

@@ -38,7 +38,7 @@ internal sealed class AlertsTestCommand : CliCommand
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"{Words.Number(failed)} of {Words.Number(tests.Length)} members failed the alert test.");
+                $"{Words.Number(failed)} of {CountText.Of(tests.Length, "member")} failed the alert test.");
         }
     }
 

@@ -39,7 +39,7 @@ internal sealed class AuditExportCommand : CliCommand
         }
 
         var count = await WriteFileAsync(call, file, cancellationToken);
-        call.Printer.Note(Piece.Good("Done: "), $"{Words.Number(count)} records in {file}.");
+        call.Printer.Note(Piece.Good("Done: "), $"{CountText.Of(count, "record")} in {file}.");
     }
 
     /// <summary>Writes to a temporary file first, so that a partial export cannot be mistaken for the whole trail.</summary>

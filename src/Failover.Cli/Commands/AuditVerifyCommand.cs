@@ -118,7 +118,7 @@ internal sealed class AuditVerifyCommand : CliCommand
         {
             call.Printer.Line(
                 Piece.Good("Intact: "),
-                $"{Words.Number(report.Records)} records, {Words.Number(report.First)} to {Words.Number(report.Last)}, " +
+                $"{CountText.Of(report.Records, "record")}, {Words.Number(report.First)} to {Words.Number(report.Last)}, " +
                 "with an unbroken hash chain.");
             call.Printer.Line($"Last hash: {report.Head}");
         }

@@ -24,7 +24,9 @@ internal sealed class HealthCommand() : CliCommand(
         {
             throw new CliException(
                 found.All(server => server.Member is null) ? ExitCode.Unreachable : ExitCode.Failed,
-                $"{Words.Number(unhealthy)} of {Words.Number(found.Length)} addresses failed the health check.");
+                found.Length == 1
+                    ? "The address failed the health check."
+                    : $"{Words.Number(unhealthy)} of {Words.Number(found.Length)} addresses failed the health check.");
         }
     }
 

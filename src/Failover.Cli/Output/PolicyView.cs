@@ -11,7 +11,7 @@ internal static class PolicyView
         {
             parts.Add(
                 policy.MostPromotions is { } max
-                    ? $"at most {Words.Number(max)} promotions in {DurationText.Format(policy.WindowMs)}"
+                    ? $"at most {CountText.Of(max, "promotion")} in {DurationText.Format(policy.WindowMs)}"
                     : "any number of promotions");
             parts.Add(policy.WithinLabel is { } label ? $"within the same {label}" : "within any label");
         }

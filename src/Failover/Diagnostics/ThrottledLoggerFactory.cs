@@ -1,3 +1,4 @@
+using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Diagnostics;
@@ -43,6 +44,7 @@ internal sealed class ThrottledLoggerFactory(ILoggerFactory inner, TimeProvider 
         private static Func<TState, Exception?, string> WithCount<TState>(Func<TState, Exception?, string> formatter, int repeats) =>
             repeats == 0
                 ? formatter
-                : (state, exception) => $"{formatter(state, exception)} (Repeated {repeats} more times since it was last logged.)";
+                : (state, exception) =>
+                    $"{formatter(state, exception)} (Repeated {CountText.Of(repeats, "more time")} since it was last logged.)";
     }
 }

@@ -2,6 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Failover.AspNetCore.Tests.Support;
 using Failover.Serialization;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.AspNetCore.Tests.Commands;
 
@@ -192,6 +194,20 @@ public sealed class BulkCommandTests
         async Task<IEnumerable<string?>> ReadAsync(string path, string property) =>
             (await OperatorHost.ReadAsync(await host.GetAsync($"/failover/{path}"))).EnumerateArray()
                 .Select(item => item.GetProperty(property).GetString());
+    }
+
+    [Fact]
+    public async Task The_log_states_a_dry_run_and_a_single_election_in_plain_words()
+    {
+        using var log = new LogRecorder();
+        await using var host = await OperatorHost.StartAsync(services: services => services.AddSingleton<ILoggerProvider>(log));
+        host.Operations.Answer = command => new(command.By.Key, OperatorOutcome.Done, "would be done: orders is resumed") { IsDryRun = true };
+
+        using var single = await host.PostAsync("/failover/elections/orders/resume", """{"dryRun": true}""", ("Idempotency-Key", "k"));
+        await BulkAsync(host, "resume", """{"expected": [{"election": "orders"}]}""");
+
+        Assert.Contains("a dry run of resume of orders with key k: Done, orders is resumed.", Assert.Single(log.Of(5000)), StringComparison.Ordinal);
+        Assert.Contains("Elections: 1 in total, 1 done, 0 failed", Assert.Single(log.Of(5020)), StringComparison.Ordinal);
     }
 
     private static IEnumerable<OperatorCommand> Executed(OperatorHost host) => host.Operations.Commands.Where(command => !command.DryRun);
