@@ -42,10 +42,12 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
         Split(ReadText(request, "find", NameSyntax.MaxLength)));
 
     /// <summary>Returns the matching elections, in the order of the status.</summary>
-    public IEnumerable<ElectionStatus> Select(ClusterStatus status)
+    public IEnumerable<ElectionStatus> Select(ClusterStatus status, CancellationToken cancellationToken)
     {
+        var elections = status.Elections.ThrowingWhenCancelled(cancellationToken);
+
         // A name that is still being typed selects nothing yet.
-        var isSearch = Selector.Names.Count > 0 && !status.Elections.Any(new ElectionSelector { Names = Selector.Names }.Matches);
+        var isSearch = Selector.Names.Count > 0 && !elections.Any(new ElectionSelector { Names = Selector.Names }.Matches);
         var selector = isSearch ? Selector with { Names = [] } : Selector;
         string[] words = [.. Words, .. isSearch ? Split(string.Join(',', Selector.Names)) : []];
 
@@ -56,7 +58,7 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
 
         // Clients that predate 'name' rely on 'member' selecting the requests that propose the member.
         var proposals = Selector is { Names.Count: 0, Member: not null } ? selector with { Member = null } : null;
-        return status.Elections.Where(election => (election.Name == byKey || ContainsAll(election.Name, words)) && Matches(
+        return elections.Where(election => (election.Name == byKey || ContainsAll(election.Name, words)) && Matches(
             status.Outage is null ? election : election with { Leader = null, Request = null, HandOver = null }));
 
         bool Matches(ElectionStatus election) => selector.Matches(election)

@@ -56,11 +56,11 @@ internal sealed record Overview
     public required IReadOnlyList<MemberRow> Members { get; init; }
 
     /// <summary>Creates the overview of a status that has already been filtered for the caller.</summary>
-    public static Overview Of(ClusterStatus status, OverviewQuery query)
+    public static Overview Of(ClusterStatus status, OverviewQuery query, CancellationToken cancellationToken)
     {
         var isOutage = status.Outage is not null;
         var drained = VacancySummary.DrainedMembers(status);
-        var selected = query.Filter.Select(status).ToArray();
+        var selected = query.Filter.Select(status, cancellationToken).ToArray();
         var rows = ElectionTable.Of(status, selected, query);
         var offset = query.Offset < rows.Count ? query.Offset : Math.Max(0, rows.Count - 1) / query.Limit * query.Limit;
         var only = rows is [{ Election.Name: var name }] ? name : null;

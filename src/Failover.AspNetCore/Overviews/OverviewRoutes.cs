@@ -67,7 +67,7 @@ internal sealed class OverviewRoutes(ManagementApi api)
     {
         var query = OverviewQuery.Read(context.Request);
         var status = await api.ViewFor(caller).StatusAsync();
-        var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query), OverviewJson.Default.Overview);
+        var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query, context.RequestAborted), OverviewJson.Default.Overview);
         var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
         var response = context.Response;
         ResponseWriter.SetOutage(response, api.Operations.Outage);
@@ -92,8 +92,9 @@ internal sealed class OverviewRoutes(ManagementApi api)
         var filter = ElectionFilter.Read(context.Request);
         var status = await api.ViewFor(caller).StatusAsync();
         var (isOutage, drained) = (status.Outage is not null, VacancySummary.DrainedMembers(status));
+        var elections = filter.Select(status, context.RequestAborted);
         IReadOnlyList<ElectionRow> rows =
-            [.. filter.Select(status).Select(election => ElectionRow.Of(election, isOutage, drained) with { History = [] })];
+            [.. elections.Select(election => ElectionRow.Of(election, isOutage, drained) with { History = [] })];
         await ResponseWriter.JsonAsync(context, rows, OverviewJson.Default.IReadOnlyListElectionRow);
     }
 

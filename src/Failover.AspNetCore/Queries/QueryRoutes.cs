@@ -120,7 +120,8 @@ internal sealed class QueryRoutes(ManagementApi api)
             return;
         }
 
-        var summarized = new SummarizedStatus(part, StatusSummary.Of(status, excerpt.Selector, showsAll: rows == "all"));
+        var summary = StatusSummary.Of(status, excerpt.Selector, showsAll: rows == "all", context.RequestAborted);
+        var summarized = new SummarizedStatus(part, summary);
         await ResponseWriter.JsonAsync(context, summarized, SummaryJson.Default.SummarizedStatus);
     }
 

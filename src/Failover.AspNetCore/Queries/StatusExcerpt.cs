@@ -60,7 +60,7 @@ internal sealed record StatusExcerpt(ElectionSelector Selector, int MaxElections
     }
 
     /// <exception cref="ElectionSelectorException">The selector is invalid.</exception>
-    public void Validate(ClusterStatus status) => _ = NamesSomethingUnknown(status with { Elections = [] });
+    public void Validate(ClusterStatus status) => _ = NamesSomethingUnknown(status with { Elections = [] }, CancellationToken.None);
 
     private static int ReadCount(HttpRequest request, string field) =>
         (int)RequestValues.ReadInteger(request, field, defaultValue: int.MaxValue, min: 0, int.MaxValue);
@@ -74,7 +74,7 @@ internal sealed record StatusExcerpt(ElectionSelector Selector, int MaxElections
             return samples;
         }
 
-        if (NamesSomethingUnknown(status))
+        if (NamesSomethingUnknown(status, cancellationToken))
         {
             var distinct = status.Elections.DistinctBy(election => ElectionSets.NameOf(election) ?? election.Name);
             samples.UnionWith(distinct.Take(MaxSuggestions).Select(election => election.Name));
@@ -102,11 +102,11 @@ internal sealed record StatusExcerpt(ElectionSelector Selector, int MaxElections
         return samples;
     }
 
-    private bool NamesSomethingUnknown(ClusterStatus status)
+    private bool NamesSomethingUnknown(ClusterStatus status, CancellationToken cancellationToken)
     {
         try
         {
-            Selector.Select(status);
+            Selector.Select(status, cancellationToken);
             return false;
         }
         catch (ElectionSelectorException error) when (error.Outcome == OperatorOutcome.NotFound)

@@ -124,7 +124,8 @@ internal sealed class AuditListCommand : CliCommand
         var election = _key.Apply(call, call.Get(_election));
         var next = after + 1;
         bool? seesAll = null;
-        await foreach (var streamEvent in new EventStream(call.Client, call.Printer, call.Clock).FollowAsync(after, cancellationToken))
+        var stream = new EventStream(call.Client, call.Printer, call.Clock) { Scope = ScopeOf(election) };
+        await foreach (var streamEvent in stream.FollowAsync(after, cancellationToken))
         {
             status = streamEvent.Status ?? status;
             if (streamEvent.Audit is not { } record)

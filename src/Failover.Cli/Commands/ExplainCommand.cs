@@ -70,7 +70,7 @@ internal sealed class ExplainCommand : CliCommand
         var grid = new Grid("ELECTION", "TERM", "EXPLANATION");
         foreach (var one in explanations)
         {
-            grid.Add(Piece.Strong(ElectionNames.Display(one.Election)), Words.Number(one.Term), ElectionNames.DisplayIn(one.Summary));
+            grid.Add(Piece.Election(one.Election), Words.Number(one.Term), ElectionNames.DisplayIn(one.Summary));
         }
 
         call.Printer.Grid(grid);
@@ -90,7 +90,7 @@ internal sealed class ExplainCommand : CliCommand
         }
 
         call.Printer.Line(
-            Piece.Strong(ElectionNames.Display(explanation.Election)),
+            Piece.Election(explanation.Election),
             $", term {Words.Number(explanation.Term)}, according to coordinator {explanation.Coordinator}:");
         call.Printer.Line(ElectionNames.DisplayIn(explanation.Summary));
         foreach (var detail in explanation.Details)

@@ -49,7 +49,7 @@ internal sealed class PolicyShowCommand : CliCommand
         }
 
         call.Printer.Line(
-            Piece.Strong(ElectionNames.Display(election.Name)),
+            Piece.Election(election.Name),
             $", policy revision {Words.Number(election.PolicyRevision)}: ",
             PolicyView.Describe(election.Policy));
         foreach (var line in new[] { PolicyView.Configured(election), PolicyView.Origin(election) }.OfType<string>())

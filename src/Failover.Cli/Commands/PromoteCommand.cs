@@ -73,7 +73,7 @@ internal sealed class PromoteCommand : ElectionCommand
 
         if (call.Get(_term) is null)
         {
-            call.Printer.Line(Piece.Strong(ElectionNames.Display(election.Name)), ": ", ElectionView.Headline(election));
+            call.Printer.Line(Piece.Election(election.Name), ": ", ElectionView.Headline(election));
         }
 
         // A dry run gets the same information from the coordinator.

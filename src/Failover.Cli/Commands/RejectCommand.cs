@@ -56,7 +56,7 @@ internal sealed class RejectCommand() : DecisionCommand(
         }
         else
         {
-            call.Printer.Line(Piece.Strong(ElectionNames.Display(now.Name)), ": ", ElectionView.Headline(now));
+            call.Printer.Line(Piece.Election(now.Name), ": ", ElectionView.Headline(now));
         }
     }
 }

@@ -184,7 +184,7 @@ internal sealed class WaitCommand : CliCommand
             return;
         }
 
-        call.Printer.Line(Piece.Strong(ElectionNames.Display(election.Name)), ": ", ElectionView.Headline(election));
+        call.Printer.Line(Piece.Election(election.Name), ": ", ElectionView.Headline(election));
         if (election.Leader is null)
         {
             VacancyView.Print(call.Printer, election, call.Clock);

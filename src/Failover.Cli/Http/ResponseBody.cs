@@ -1,6 +1,6 @@
 namespace Failover.Cli.Http;
 
-/// <summary>Reads the body of a response. One that is too large is an error of its own, because the member is not down.</summary>
+/// <summary>Reads the body of a response. One that is too large has a dedicated error, because the member is not down.</summary>
 internal static class ResponseBody
 {
     /// <summary>Several times the whole status of the largest cluster. It only stops a response that never ends.</summary>

@@ -81,17 +81,7 @@ public sealed record ElectionSelector
         }
 
         var members = Member is null ? StringComparer.Ordinal : FindMember(Member, status);
-        List<ElectionStatus> selected = [];
-        foreach (var election in status.Elections)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (Matches(election, members))
-            {
-                selected.Add(election);
-            }
-        }
-
-        return selected;
+        return [.. status.Elections.ThrowingWhenCancelled(cancellationToken).Where(election => Matches(election, members))];
     }
 
     private static string? SetOf(ElectionStatus election) => election.Partition?.Set ?? election.Group;

@@ -46,11 +46,12 @@ internal sealed record StatusSummary
     public ElectionStatus? FirstVacantByName { get; init; }
 
     /// <summary>Summarizes the elections that a selector matches. A name that matches nothing is left for the caller to report.</summary>
-    public static StatusSummary Of(ClusterStatus status, ElectionSelector selector, bool showsAll)
+    public static StatusSummary Of(ClusterStatus status, ElectionSelector selector, bool showsAll, CancellationToken cancellationToken)
     {
         var names = selector with { Member = null, State = null };
-        ElectionStatus[] vacant = [.. status.Elections.Where(election => election.Leader is null && names.Matches(election))];
-        return OfSelected(status, selector.IsEmpty ? null : Select(status, selector), showsAll) with
+        var elections = status.Elections.ThrowingWhenCancelled(cancellationToken);
+        ElectionStatus[] vacant = [.. elections.Where(election => election.Leader is null && names.Matches(election))];
+        return OfSelected(status, selector.IsEmpty ? null : Select(status, selector, cancellationToken), showsAll) with
         {
             VacantByName = vacant.Length,
             FirstVacantByName = vacant.Select(Trim).FirstOrDefault(),
@@ -80,16 +81,17 @@ internal sealed record StatusSummary
         };
     }
 
-    private static IReadOnlyList<ElectionStatus> Select(ClusterStatus status, ElectionSelector selector)
+    private static IReadOnlyList<ElectionStatus> Select(
+        ClusterStatus status, ElectionSelector selector, CancellationToken cancellationToken)
     {
         try
         {
             // Unlike Matches, this distinguishes members whose names differ only in case.
-            return selector.Select(status);
+            return selector.Select(status, cancellationToken);
         }
         catch (ElectionSelectorException)
         {
-            return [.. status.Elections.Where(selector.Matches)];
+            return [.. status.Elections.ThrowingWhenCancelled(cancellationToken).Where(selector.Matches)];
         }
     }
 

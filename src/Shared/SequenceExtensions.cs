@@ -1,0 +1,15 @@
+namespace Failover.Shared;
+
+/// <summary>Lets a query over many items end with the request that it serves.</summary>
+internal static class SequenceExtensions
+{
+    /// <summary>Returns the same items, and checks the token before each.</summary>
+    public static IEnumerable<T> ThrowingWhenCancelled<T>(this IEnumerable<T> items, CancellationToken cancellationToken)
+    {
+        foreach (var item in items)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            yield return item;
+        }
+    }
+}
