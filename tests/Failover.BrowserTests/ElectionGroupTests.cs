@@ -2,6 +2,7 @@ using System.Net;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
 using Failover.Testing;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
@@ -46,6 +47,62 @@ public sealed class ElectionGroupTests(Chromium chromium)
         await Expect(group).ToContainTextAsync("3 of 3 led");
         await members.WaitForLeaderAsync("tenant~acme", afterTerm: 1);
         Assert.Equal(HttpStatusCode.OK, (await http.GetAsync("is-leader", Token)).StatusCode);
+        view.AssertNoFault();
+    }
+
+    [Fact]
+    public async Task Keys_are_shown_as_text_and_found_by_the_search()
+    {
+        chromium.Require();
+        Dictionary<string, string> shown = new()
+        {
+            ["acme"] = "tenant~acme",
+            ["cus_NffrFeUfNV2Hib"] = "tenant[\"cus_NffrFeUfNV2Hib\"]",
+            ["01ARZ3NDEKTSV4RRFFQ69G5FAV"] = "tenant[\"01ARZ3NDEKTSV4RRFFQ69G5FAV\"]",
+            ["6f9619ff-8b86-d011-b42d-00c04fc964ff"] = "tenant~6f9619ff-8b86-d011-b42d-00c04fc964ff",
+            ["*"] = "tenant[\"*\"]",
+            ["<img src=x> 東京"] = "tenant[\"<img src=x> 東京\"]",
+            ["a\n\u001b\u202e\u00a0\"$\\"] = "tenant[\"a\\u{0a}\\u{1b}\\u{202e}\\u{a0}\\u{22}\\u{24}\\\\\"]",
+            ["."] = "tenant[#cdb4ee2aea69]",
+        };
+        await using var members = new TestCluster(
+            1,
+            failover => failover.AddElectionGroup("tenant", tenant => tenant.Promotion.Policy = PromotionPolicy.OperatorApprovedName),
+            TolerantTimings.Apply);
+        await members.StartAsync();
+        await members.JoinAsync("web1");
+        await Task.WhenAll(shown.Keys.Select(key => members["web1"].Groups.JoinAsync("tenant", key, Token)));
+        await Task.WhenAll(shown.Keys.Select(key => members.WaitForKeyAsync("tenant", key)));
+        await members["n1"].Groups.SetAsync("tenant", shown.Keys, Token);
+        await members["web1"].Groups.LeaveAsync("tenant", "cus_NffrFeUfNV2Hib", Token);
+        await using var app = Fleet.Serve(members["n1"]);
+        await app.StartAsync(Token);
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(app.Urls.Single());
+        var page = new OperatorPage(view);
+
+        await view.Page.Locator("tbody.set .disclosure").ClickAsync();
+        foreach (var (key, text) in shown)
+        {
+            await Expect(page.Row(new ElectionKey("tenant", key).Election).Locator(".disclosure")).ToHaveTextAsync(text);
+        }
+
+        foreach (var width in (int[])[390, 960, 1280])
+        {
+            await view.ShowOnAsync(width, 800, ColorScheme.Light);
+            await view.ScreenshotAsync($"group-keys-{width}");
+            Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+        }
+
+        await view.Page.Locator("#election-filter").FillAsync("cus_Nffr");
+        await Expect(page.Rows).ToHaveCountAsync(1);
+        await page.Rows.Locator(".disclosure").ClickAsync();
+        await Expect(page.Rows).ToContainTextAsync("Name in commands: tenant~cus_5f_4effr_46e_55f_4e_562_48ib");
+        await view.ShowOnAsync(390, 800, ColorScheme.Light);
+        await view.ScreenshotAsync("group-key-details");
+        await page.OpenDialogAsync("approve");
+        await Expect(page.Dialog.Locator("h2")).ToHaveTextAsync("Approve a leader for tenant[\"cus_NffrFeUfNV2Hib\"]");
+        await page.SubmitAsync("Approve", "leads in term 2");
         view.AssertNoFault();
     }
 }

@@ -1,5 +1,6 @@
 // Tells people who do not see the page what changed.
 
+import { displayName } from './keys.js';
 import { count, figure } from './words.js';
 
 const MAX_ELECTIONS = 3;
@@ -19,12 +20,12 @@ export function changes(before, after) {
 
 function describe(old, { name, leader, term, vacancy, request }) {
   if (leader) {
-    return old.term !== term || !old.leader ? `${leader} leads ${name} in term ${term}.` : '';
+    return old.term !== term || !old.leader ? `${leader} leads ${displayName(name)} in term ${term}.` : '';
   }
   const isNewRequest = request && (old.request?.number !== request.number || old.request.revision !== request.revision);
   return [
-    old.leader ? `${name} has no leader: ${vacancy}.` : '',
-    isNewRequest ? `Promotion request ${request.number} for ${name}, revision ${request.revision}, awaits approval.` : '',
+    old.leader ? `${displayName(name)} has no leader: ${vacancy}.` : '',
+    isNewRequest ? `Promotion request ${request.number} for ${displayName(name)}, revision ${request.revision}, awaits approval.` : '',
   ].join(' ').trim();
 }
 

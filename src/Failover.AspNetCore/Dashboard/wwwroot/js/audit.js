@@ -2,6 +2,7 @@
 
 import { h, bdi, update } from './dom.js';
 import { read } from './api.js';
+import { displayName } from './keys.js';
 import { duration, isDetected, timeOf } from './words.js';
 
 const PAGE = 15;
@@ -96,7 +97,7 @@ const memberOf = id => id?.split('#')[0];
 function about(record) {
   const [from, member] = [memberOf(record.from), memberOf(record.member)];
   return joined([
-    record.election ? bdi(record.election) : null,
+    record.election ? bdi(displayName(record.election)) : null,
     member ? h('bdi', { title: record.member }, from && from !== member ? `${from} → ${member}` : member) : null,
     !record.election && record.member?.includes('#') ? `session ${record.member.split('#')[1]}` : null,
     record.term > 0 ? `term ${record.term}` : null,

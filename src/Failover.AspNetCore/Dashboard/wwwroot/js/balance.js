@@ -1,6 +1,7 @@
 // Sends the balance command, and summarizes its report.
 
 import { act, ApiError } from './api.js';
+import { displayName } from './keys.js';
 import { count } from './words.js';
 
 const CONFLICT = 409;
@@ -32,7 +33,7 @@ export async function balance(path, body) {
   const failed = all.filter(move => !isDone(move));
   const summary = `${count(all.length - failed.length, 'election')} handed over.`;
   if (failed.length > 0) {
-    throw new ApiError(CONFLICT, `${summary} ${count(failed.length + report.remaining, 'handover')} did not complete; ${failed[0].election}: ${failed[0].problem}`);
+    throw new ApiError(CONFLICT, `${summary} ${count(failed.length + report.remaining, 'handover')} did not complete; ${displayName(failed[0].election)}: ${failed[0].problem}`);
   }
   return { message: `${summary}${skipped}` };
 }

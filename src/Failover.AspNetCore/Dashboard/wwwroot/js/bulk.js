@@ -5,6 +5,7 @@ import { act } from './api.js';
 import { commands } from './commands.js';
 import { formButtons, headlineOf, show } from './dialog.js';
 import { choice, field, reason } from './fields.js';
+import { displayName } from './keys.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
 import { toast } from './toasts.js';
@@ -110,7 +111,7 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
     h('p', null, text),
     h('div', { class: 'scroller bulk', tabindex: '0', role: 'region', 'aria-label': 'Selected elections' }, h('table', null,
       h('thead', null, h('tr', null, ['Election', 'State', 'Result'].map(heading => h('th', { scope: 'col' }, heading)))),
-      h('tbody', null, items.map(({ row, result }) => h('tr', null, h('th', { scope: 'row' }, bdi(row.name)), h('td', null, stateOf(row)), result))))),
+      h('tbody', null, items.map(({ row, result }) => h('tr', null, h('th', { scope: 'row' }, bdi(displayName(row.name))), h('td', null, stateOf(row)), result))))),
     preview ?? [],
     form,
   ]);

@@ -5,6 +5,7 @@ import { balance } from './balance.js';
 import { isOut } from './candidates.js';
 import { bdi, h } from './dom.js';
 import { choice, field, reason, tick } from './fields.js';
+import { displayName } from './keys.js';
 import { needsApproval, rowsOf } from './outlook.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
@@ -26,7 +27,7 @@ const approval = form => (form.has('approve') ? { approve: true } : {});
 /** By the word in the route, with "-member" where it changes who votes. `subject` is an election, or a member. */
 export const commands = {
   'approve': {
-    title: election => ['Approve a leader for ', bdi(election.name)],
+    title: election => ['Approve a leader for ', bdi(displayName(election.name))],
     text: election => `Request ${election.request.number}, revision ${election.request.revision}. The candidate is promoted once it has enough approvals.`,
     fields: ({ request }) => [
       field('Candidate', choice('candidate', request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]), request.candidate?.member)),
@@ -37,14 +38,14 @@ export const commands = {
     go: 'Approve',
   },
   'reject': {
-    title: election => ['Reject the promotion request for ', bdi(election.name)],
+    title: election => ['Reject the promotion request for ', bdi(displayName(election.name))],
     text: election => `Request ${election.request.number}, revision ${election.request.revision}. ${election.request.candidate?.member ?? 'Its candidate'} is not proposed again during this vacancy.`,
     fields: () => [reason(true)],
     body: (_, { request }) => ({ request: request.number, revision: request.revision }),
     go: 'Reject', kind: 'bad',
   },
   'promote': {
-    title: election => ['Promote a member for ', bdi(election.name)],
+    title: election => ['Promote a member for ', bdi(displayName(election.name))],
     text: election => `Promotes a member without a request, after term ${election.term}. ${election.leader ? `${election.leader.member} is the leader. A forced promotion deposes it, which may have to wait until its lease expires.` : 'The election has no leader.'}`,
     fields: election => [
       field('Candidate', choice('candidate', election.candidates.filter(candidate => candidate.member !== election.leader?.member).map(candidate => [candidate.member, named(candidate)]))),
@@ -55,14 +56,14 @@ export const commands = {
     go: 'Promote', kind: 'bad',
   },
   'hand-over': {
-    title: election => ['Hand over ', bdi(election.name)],
+    title: election => ['Hand over ', bdi(displayName(election.name))],
     text: election => `${election.leader.member} stops its leader services and releases the leadership. Its successor leads in term ${election.term + 1}.`,
     fields: election => [field('Successor', choice('target', others(election))), reason(false)],
     body: (form, election) => target(form, { expectedTerm: election.term }),
     go: 'Hand over',
   },
   'resign': {
-    title: election => ['Make the leader of ', bdi(election.name), ' resign'],
+    title: election => ['Make the leader of ', bdi(displayName(election.name)), ' resign'],
     text: election => `${election.leader.member} releases the leadership and is quarantined. The policy selects its successor.`,
     releases: election => rowsOf(election.leader.member, election.name),
     fields: () => [reason(true)],
@@ -70,35 +71,35 @@ export const commands = {
     go: 'Resign', kind: 'bad',
   },
   'pause': {
-    title: election => ['Pause ', bdi(election.name)],
+    title: election => ['Pause ', bdi(displayName(election.name))],
     text: () => 'Suspends promotions and promotion requests. The current leader continues, but it is not replaced if it fails.',
     fields: () => [field('Duration', choice('duration', PAUSES)), reason(true)],
     body: form => (form.get('duration') ? { durationMs: Number(form.get('duration')) } : {}),
     go: 'Pause', kind: 'bad',
   },
   'resume': {
-    title: election => ['Resume ', bdi(election.name)],
+    title: election => ['Resume ', bdi(displayName(election.name))],
     text: () => 'Promotions resume according to the policy.',
     fields: () => [reason(false)],
     body: () => ({}),
     go: 'Resume',
   },
   'policy': {
-    title: election => ['Policy of ', bdi(election.name)],
+    title: election => ['Policy of ', bdi(displayName(election.name))],
     text: election => `Replaces the entire current policy (revision ${election.policyRevision}).`,
     fields: election => [...policyFields(election.policy), reason(true)],
     body: (form, election) => ({ policy: policyFrom(form), expectedRevision: election.policyRevision }),
     go: 'Set policy',
   },
   'drill': {
-    title: election => ['Drill for ', bdi(election.name)],
+    title: election => ['Drill for ', bdi(displayName(election.name))],
     text: election => `Rehearses a failover: ${election.leader.member} hands the leadership over and takes it back. Both vacancies are real, and are measured.`,
     fields: election => [field('Successor', choice('target', others(election))), reason(false)],
     body: (form, election) => target(form, { expectedTerm: election.term }),
     go: 'Run the drill',
   },
   'remove': {
-    title: election => ['Remove the election ', bdi(election.name)],
+    title: election => ['Remove the election ', bdi(displayName(election.name))],
     text: () => 'Deletes the policy, history and open requests of the election. This cannot be undone, and is rejected while a running member is a candidate.',
     isPreviewed: true,
     fields: () => [reason(true)],

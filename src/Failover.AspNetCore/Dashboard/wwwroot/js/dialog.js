@@ -4,6 +4,7 @@ import { h, bdi, update } from './dom.js';
 import { act, read } from './api.js';
 import { candidateTable } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
+import { displayName } from './keys.js';
 import { leftVacant, outlook } from './outlook.js';
 import { toast } from './toasts.js';
 import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
@@ -109,12 +110,12 @@ async function tell(verb, result, released) {
   }
   const vacant = await leftVacant(released);
   const requested = vacant.filter(row => row.request);
-  const problem = vacant.length === 1 ? `${vacant[0].name} has no leader` : `${count(vacant.length, 'election')} have no leader`;
+  const problem = vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : `${count(vacant.length, 'election')} have no leader`;
   toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, but ${problem}` : ''}`,
     sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result),
     requested.length > 1
       ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests' }, 'Show the requests')]
-      : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${name}`)));
+      : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`)));
 }
 
 const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');
@@ -132,10 +133,10 @@ export const headlineOf = status => {
 /** Asks the coordinator why an election is as it is, and shows it. */
 export async function explain(name) {
   const asking = h('p', { role: 'status' }, 'Querying the coordinator …');
-  show([h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(name)), asking, closeRow()]);
+  show([h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(displayName(name))), asking, closeRow()]);
   const body = await explanationOf(name);
   if (dialog.open && asking.isConnected) {
-    update(dialog, h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(name)), body, closeRow());
+    update(dialog, h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(displayName(name))), body, closeRow());
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
+import { displayName } from './keys.js';
 import { forElection } from './permissions.js';
 import { requestCard, vacancyCard } from './requests.js';
 import { timeline } from './times.js';
@@ -9,12 +10,12 @@ import { causeOf, count, duration, policyOf, session, timeOf, timeoutActionOf, v
 
 /** A button that opens the dialog of a command. */
 export const commandButton = (name, act, text, { kind, isOff } = {}) => h('button',
-  { type: 'button', class: kind, ...forElection(name, isOff), 'aria-label': `${text}: ${name}`, 'data-key': act, 'data-act': act, 'data-election': name }, text);
+  { type: 'button', class: kind, ...forElection(name, isOff), 'aria-label': `${text}: ${displayName(name)}`, 'data-key': act, 'data-act': act, 'data-election': name }, text);
 
 /** The content of an expanded row. Without a majority there is no leader, whatever the last known state. */
 export const electionDetails = (election, { outage, members }, times) => [
   outage || election.leader ? null : election.request ? requestCard(election) : vacancyCard(election),
-  h('article', { 'data-key': 'facts', class: 'facts', 'aria-label': `Election ${election.name}` },
+  h('article', { 'data-key': 'facts', class: 'facts', 'aria-label': `Election ${displayName(election.name)}` },
     outage ? h('p', null, h('span', { class: 'vacant' }, 'No member can lead'), ' without a majority.')
       : election.leader ? h('p', null, h('strong', { class: 'current' }, bdi(election.leader.member)), ` leads in term ${election.term}, since `, time(election.since), '.')
         : null,
@@ -28,7 +29,8 @@ export const electionDetails = (election, { outage, members }, times) => [
         h('div', null, h('h3', { class: 'caption' }, 'Candidates'), candidateTable(election.candidates, false, election.passedOver))))),
 ];
 
-const notes = ({ policy, pause, handOver, quarantined, passedOver }) => [
+const notes = ({ name, policy, pause, handOver, quarantined, passedOver }) => [
+  displayName(name) !== name && ['Name in commands: ', h('code', null, name)],
   ['Policy ', h('strong', null, bdi(policy.name)), `: ${policyOf(policy.name)}`, settingsOf(policy), '.'],
   pause && ['Paused by ', bdi(pause.by.actor), pause.durationMs ? ` for ${duration(pause.durationMs)}` : ' until resumed', ': ', bdi(pause.by.reason)],
   handOver && [handOver.isResignation ? 'Resignation of ' : 'Handover from ', bdi(handOver.from),
@@ -40,7 +42,7 @@ const notes = ({ policy, pause, handOver, quarantined, passedOver }) => [
 // Routine commands come first, then those that only inspect or rehearse, and disruptive ones last.
 function commandsOf({ name, leader, pause, partition }, isOff) {
   const button = (act, text, kind) => commandButton(name, act, text, { kind, isOff });
-  return h('div', { 'data-key': 'commands', class: 'actions', role: 'group', 'aria-label': `Commands for ${name}` },
+  return h('div', { 'data-key': 'commands', class: 'actions', role: 'group', 'aria-label': `Commands for ${displayName(name)}` },
     leader ? button('hand-over', 'Hand over', 'primary') : null,
     pause ? button('resume', 'Resume') : button('pause', 'Pause'),
     button('policy', 'Edit policy'),
@@ -68,7 +70,7 @@ function settingsOf(policy) {
 
 const history = election => (election.history.length === 0
   ? h('p', { class: 'small' }, 'This election has not had a leader yet.')
-  : h('div', { class: 'scroller', tabindex: '0', role: 'region', 'aria-label': `Terms of ${election.name}` }, h('table', null,
+  : h('div', { class: 'scroller', tabindex: '0', role: 'region', 'aria-label': `Terms of ${displayName(election.name)}` }, h('table', null,
     h('thead', null, h('tr', null, ['Term', 'Leader', 'Started', 'Vacancy', 'Cause'].map(title => h('th', { scope: 'col' }, title)))),
     h('tbody', null, election.history.toReversed().map(record => h('tr', null,
       h('td', { class: 'figures' }, String(record.term)),

@@ -7,6 +7,7 @@ import { chooseCommand, confirmCommand } from './bulk.js';
 import { Connection } from './connection.js';
 import { ask, explain, tellDialog, watchedElection } from './dialog.js';
 import { h, update } from './dom.js';
+import { displayName } from './keys.js';
 import { Live } from './live.js';
 import { findMembers, memberTable } from './members.js';
 import { learn, mayOperate, mayOperateAny } from './permissions.js';
@@ -132,7 +133,7 @@ function drawMembers() {
 }
 
 function fillChoice(select, all, names, chosen) {
-  update(select, h('option', { value: '' }, all), [...new Set([...names, chosen])].filter(Boolean).sort().map(name => h('option', { value: name, 'data-key': name }, name)));
+  update(select, h('option', { value: '' }, all), [...new Set([...names, chosen])].filter(Boolean).sort().map(name => h('option', { value: name, 'data-key': name }, displayName(name))));
   if (select.value !== chosen) {
     select.value = chosen;
   }
@@ -227,7 +228,7 @@ async function openCommand({ act, election, member }) {
   const isDecision = act === 'approve' || act === 'reject';
   if (!subject || (isDecision && (!subject.request || (shown?.request && !isSameRevision(shown.request, subject.request))))) {
     live.refresh();
-    return toast('bad', `${election} has changed`, 'Review its current state, then try again.');
+    return toast('bad', `${displayName(election)} has changed`, 'Review its current state, then try again.');
   }
   return ask(act, subject, status);
 }

@@ -2,6 +2,7 @@
 
 import { h, bdi } from './dom.js';
 import { readSelection } from './api.js';
+import { displayName } from './keys.js';
 import { count } from './words.js';
 
 const TIMEOUT_MS = 5000;
@@ -23,9 +24,9 @@ export function outlook(released, isDrain) {
   return [
     isSummarized ? h('p', { class: 'caution' }, bdi(released[0].leader),
       ` leads ${count(awaiting.size, 'election')} whose policy may require approval. Unless you also approve the handovers, they have no leader until they are approved.`) : null,
-    problems.slice(0, MAX_SHOWN).map(([row, problem]) => h('p', { class: 'caution' }, bdi(row.leader), ' leads ', bdi(row.name), problem)),
+    problems.slice(0, MAX_SHOWN).map(([row, problem]) => h('p', { class: 'caution' }, bdi(row.leader), ' leads ', bdi(displayName(row.name)), problem)),
     problems.length > MAX_SHOWN ? h('p', { class: 'caution' }, `${count(problems.length - MAX_SHOWN, 'more election')} may be left without a leader.`) : null,
-    others.length > 0 ? h('p', { class: 'small' }, 'Another candidate takes over ', others.length === 1 ? bdi(others[0].name) : count(others.length, 'election'), ' immediately.') : null,
+    others.length > 0 ? h('p', { class: 'small' }, 'Another candidate takes over ', others.length === 1 ? bdi(displayName(others[0].name)) : count(others.length, 'election'), ' immediately.') : null,
   ].flat().filter(Boolean);
 }
 
@@ -43,7 +44,7 @@ function problemOf({ name, policy, isPaused, standbys }, isDrain) {
     policy.name === 'operator-approved'
       ? `. Its policy requires approval: it will have no leader until ${policy.approvals > 1 ? `${policy.approvals} operators approve` : 'you approve'}.`
       : '. Its policy may require approval, in which case it will have no leader until you approve.',
-    policy.approvals > 1 ? null : [' ', h('button', { type: 'button', 'data-act': 'hand-over', 'data-election': name }, 'Hand over ', bdi(name), ' first')],
+    policy.approvals > 1 ? null : [' ', h('button', { type: 'button', 'data-act': 'hand-over', 'data-election': name }, 'Hand over ', bdi(displayName(name)), ' first')],
   ];
 }
 

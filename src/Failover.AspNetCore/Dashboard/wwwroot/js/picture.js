@@ -1,6 +1,7 @@
 // The cluster as a drawing: the coordinator, the other members' sessions with it, and the lease of the member that serves the page.
 
 import { s, update } from './dom.js';
+import { displayName } from './keys.js';
 import { count, figure } from './words.js';
 
 const CARD = { width: 148, height: 66 };
@@ -49,7 +50,7 @@ function card(member, centre, top, status, isCoordinator, lease) {
 const roleOf = (member, isCoordinator) => (isCoordinator ? 'coordinator' : member.isJoined ? 'non-voting' : 'voter');
 
 const activityOf = member => (member.isUp === null ? 'unknown' : !member.isUp ? 'down'
-  : member.leaderships > 0 ? `leads ${member.leaderships === 1 ? member.leads[0] : member.leaderships > 99 ? figure(member.leaderships) : count(member.leaderships, 'election')}`
+  : member.leaderships > 0 ? `leads ${member.leaderships === 1 ? displayName(member.leads[0]) : member.leaderships > 99 ? figure(member.leaderships) : count(member.leaderships, 'election')}`
     : member.unfit ? 'unhealthy' : member.drained ? 'drained' : member.isCandidate ? 'standby' : 'up');
 
 const short = (text, most) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);

@@ -2,11 +2,12 @@
 
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
+import { displayName } from './keys.js';
 import { forElection } from './permissions.js';
 import { ago, causeOf, count, duration, reachabilityOf, sentence, session, timeOf, vacancyOf, vacantFor } from './words.js';
 
 /** A vacancy without a request: its duration and cause, and the command that ends it. */
-export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${election.name} has no leader` },
+export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${displayName(election.name)} has no leader` },
   headline(election),
   h('p', null, bdi(sentence(election.whyVacant ?? vacancyOf(election.cause)))),
   h('div', { class: 'actions' }, nextStepButton(election)));
@@ -15,10 +16,10 @@ export const vacancyCard = election => h('article', { 'data-key': 'vacancy', cla
 export function nextStepButton({ name, nextStep }) {
   const act = nextStep?.split(' ', 1)[0];
   const text = { resume: 'Resume', promote: 'Promote', explain: 'Explain' }[act];
-  return text ? h('button', { type: 'button', ...(act === 'explain' ? {} : forElection(name)), 'aria-label': `${text}: ${name}`, 'data-key': act, 'data-act': act, 'data-election': name }, text) : null;
+  return text ? h('button', { type: 'button', ...(act === 'explain' ? {} : forElection(name)), 'aria-label': `${text}: ${displayName(name)}`, 'data-key': act, 'data-act': act, 'data-election': name }, text) : null;
 }
 
-const headline = election => h('p', { class: 'vacancy' }, bdi(election.name), ` has had no leader for ${vacantFor(election)}`);
+const headline = election => h('p', { class: 'vacancy' }, bdi(displayName(election.name)), ` has had no leader for ${vacantFor(election)}`);
 
 /** The open request of an election. What an operator has to know first stands first: that nobody leads, and for how long. */
 export function requestCard(election) {
@@ -26,7 +27,7 @@ export function requestCard(election) {
   const evidence = request.evidence;
   const margin = evidence.connected - evidence.quorum;
   const button = (act, kind, text) => h('button', { type: 'button', class: kind, ...forElection(election.name), 'data-act': act, 'data-election': election.name }, text);
-  return h('article', { 'data-key': `request-${request.number}`, class: 'request', 'aria-label': `Promotion request ${request.number} for ${election.name}` },
+  return h('article', { 'data-key': `request-${request.number}`, class: 'request', 'aria-label': `Promotion request ${request.number} for ${displayName(election.name)}` },
     h('div', { class: 'request-head' },
       h('div', null,
         headline(election),

@@ -2,6 +2,7 @@
 
 import { h, bdi } from './dom.js';
 import { commandButton, electionDetails } from './elections.js';
+import { displayName } from './keys.js';
 import { mayOperate, mayOperateAny, seesAll } from './permissions.js';
 import { nextStepButton } from './requests.js';
 import { sparkline } from './times.js';
@@ -42,11 +43,11 @@ export function electionTable(status, page) {
 
 function electionRows(row, status, { isOpen, selection, times }, canSelect) {
   const details = isOpen(row.name) ? status.details.find(election => election.name === row.name) : null;
-  const classes = ['election', row.set && 'partition', details && 'open', selection.has(row.name) && 'selected'];
+  const classes = ['election', row.set && 'partition', row.set?.endsWith('~*') && 'keyed', details && 'open', selection.has(row.name) && 'selected'];
   return h('tbody', { 'data-key': row.name, class: classes.filter(Boolean).join(' ') },
     h('tr', { class: 'summary', 'data-do': 'toggle', 'data-name': row.name },
-      cell('select', canSelect && isSelectable(row) ? checkbox('select', row.name, selection.has(row.name), `Select ${row.name}`) : null),
-      nameCell(row.name, Boolean(details)),
+      cell('select', canSelect && isSelectable(row) ? checkbox('select', row.name, selection.has(row.name), `Select ${displayName(row.name)}`) : null),
+      nameCell(displayName(row.name), Boolean(details)),
       cell('state', stateBadge(row.condition)),
       cell('leader', leaderOf(row, status.outage)),
       cell('term', figure(row.term)),

@@ -1,6 +1,7 @@
 // Timelines of leaderships and vacancies: a small one in each row, and a labelled one in an election's details.
 
 import { h, s } from './dom.js';
+import { displayName } from './keys.js';
 import { causeOf, count, duration, timeOf } from './words.js';
 
 const MIN_SPAN = 0.4;
@@ -88,7 +89,7 @@ const withOutage = (spans, outage) => spans.flatMap(span => {
 
 function chart(kind, { name }, spans, content) {
   const current = spans.find(span => span.isCurrent);
-  const description = `Timeline of ${name}: ${count(spans.filter(span => span.leader).length, 'leadership')}, `
+  const description = `Timeline of ${displayName(name)}: ${count(spans.filter(span => span.leader).length, 'leadership')}, `
     + `${count(spans.filter(span => span.why).length, 'vacancy', 'vacancies')}; ${current?.leader ? `${current.leader} leads now` : 'no leader now'}`;
   return s('svg', { class: kind, role: 'img', 'aria-label': description }, s('rect', { class: 'time-back', width: '100%', height: '100%' }), content);
 }

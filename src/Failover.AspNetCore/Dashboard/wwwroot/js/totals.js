@@ -1,6 +1,7 @@
 // The totals at the top of the page, and the tab's title.
 
 import { h, s, bdi } from './dom.js';
+import { displayName } from './keys.js';
 import { count, figure, lasting } from './words.js';
 
 const DEFAULT_CLUSTER = 'failover';
@@ -13,7 +14,7 @@ export function titleOf(status) {
   const { elections, led, requests, longestVacancy, vacantSince } = status.totals;
   const others = elections - led > 1 ? ` (and ${figure(elections - led - 1)} more)` : '';
   const problem = status.outage ? 'No majority'
-    : longestVacancy ? `${requests > 0 ? `(${requests}) ` : ''}${longestVacancy}: no leader for ${lasting(vacantSince)}${others}`
+    : longestVacancy ? `${requests > 0 ? `(${requests}) ` : ''}${displayName(longestVacancy)}: no leader for ${lasting(vacantSince)}${others}`
       : status.voterWarning ? `${count(status.voters.down.length, 'voter')} down` : '';
   return [problem, 'Failover', clusterName(status)].filter(Boolean).join(' · ');
 }

@@ -118,7 +118,7 @@ export const keepNames = ({ members, rows, details }) => {
 /** The cluster's messages come without a capital letter and a full stop. */
 export function sentence(text) {
   if (!text) return '';
-  const begin = names.has(text.split(/[ ,;:#]/, 1)[0]) ? text[0] : text[0].toUpperCase();
+  const begin = names.has(text.split(/[ ,;:#]/, 1)[0]) || /^[\w.-]+[~[]/.test(text) ? text[0] : text[0].toUpperCase();
   return `${begin}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
 }
 
