@@ -1,5 +1,5 @@
 # Builds samples/Web. Replace it with your own project.
-# From the repository root: docker build -f deploy/docker/Dockerfile -t shop .
+# From the repository root: docker build -f deploy/docker/Dockerfile -t shop:v1 .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .

@@ -1,4 +1,4 @@
-# Three voters on one machine: docker compose -f deploy/docker/compose.yaml up --build
+# Three voters on one machine. See docs/deploy/docker.md, which also creates the .env file next to this one.
 name: shop
 
 x-member: &member
@@ -16,7 +16,9 @@ x-environment: &environment
   Failover__Members__n2: n2:7101
   Failover__Members__n3: n3:7101
   Failover__TrustNetwork: "true" # Port 7101 is not published, and only these containers are on the network.
-  Operators__admin: ${FAILOVER_TOKEN:-} # The CLI's token. Without one, the management API rejects all requests.
+  AuditTrail__File: /data/audit.jsonl # The application passes this to AddAuditFile.
+  # The CLI's token. It is required, because "up" with another value would recreate all members at once.
+  Operators__admin: ${FAILOVER_TOKEN:?put FAILOVER_TOKEN in the .env file next to compose.yaml, as docs/deploy/docker.md shows}
 
 services:
   n1:

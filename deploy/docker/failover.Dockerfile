@@ -1,5 +1,5 @@
 # A standalone voter, which runs no application and never leads.
-# From the repository root: docker build -f deploy/docker/failover.Dockerfile -t failover .
+# From the repository root: docker build -f deploy/docker/failover.Dockerfile -t failover:v1 .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .

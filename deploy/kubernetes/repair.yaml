@@ -15,7 +15,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: repair
-      image: shop:latest
+      image: shop:v1 # The image that the voter runs.
       command: [sleep, infinity]
       securityContext:
         allowPrivilegeEscalation: false

@@ -1,5 +1,6 @@
 #!/bin/sh
 # Restarts the voters one at a time, which applies a changed pod template. It deletes a pod only while all others are ready.
+# Readiness must include the links between the voters: see docs/deploy/kubernetes.md#dns-caching.
 # Usage: restart.sh [STATEFULSET]
 set -eu
 name=${1:-shop}

@@ -44,7 +44,8 @@ spec:
     metadata:
       labels: { app: shop }
     spec:
-      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
+      terminationGracePeriodSeconds: 45 # Longer than preStop plus the host's shutdown timeout of 30 s.
+      shareProcessNamespace: true # Otherwise .NET is PID 1, which ignores a SIGTERM that arrives early in its startup.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -59,7 +60,8 @@ spec:
                 matchLabels: { app: shop }
       containers:
         - name: shop
-          image: shop:latest
+          image: shop:v1 # Give each build a new tag. With "latest", a container that restarts would upgrade itself.
+          imagePullPolicy: IfNotPresent
           ports:
             - { name: http, containerPort: 8080 }
             - { name: cluster, containerPort: 7101 }
@@ -78,6 +80,7 @@ spec:
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
             - { name: Failover__AdvertisedAddress, value: "http://$(Failover__Member).shop-members:8080" }
             - { name: Failover__DataDirectory, value: /data }
+            - { name: AuditTrail__File, value: /data/audit.jsonl } # The application passes this to AddAuditFile.
             - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
             - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
               valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
@@ -88,10 +91,15 @@ spec:
           livenessProbe:
             httpGet: { path: /health/live, port: http }
             timeoutSeconds: 5
+          # The application must call AddFailoverVoterLinks, so that a new pod is ready only when every voter's DNS cache has its address.
+          # restart.sh and the PodDisruptionBudget rely on that.
           readinessProbe: # Fails on every pod while the voters have no majority.
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2
+          lifecycle:
+            preStop: # Requests keep arriving until every node has removed this pod from its Services.
+              sleep: { seconds: 5 }
           resources:
             requests: { cpu: 250m, memory: 256Mi }
             limits: { memory: 512Mi } # No CPU limit, because a throttled leader can lose its lease.

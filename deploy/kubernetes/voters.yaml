@@ -34,7 +34,8 @@ spec:
     metadata:
       labels: { app: shop }
     spec:
-      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
+      terminationGracePeriodSeconds: 45 # Longer than preStop plus the host's shutdown timeout of 30 s.
+      shareProcessNamespace: true # Otherwise .NET is PID 1, which ignores a SIGTERM that arrives early in its startup.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -49,7 +50,8 @@ spec:
                 matchLabels: { app: shop }
       containers:
         - name: failover
-          image: failover:latest
+          image: failover:v1 # Give each build a new tag. With "latest", a container that restarts would upgrade itself.
+          imagePullPolicy: IfNotPresent
           args: ["--http", "http://*:8080"] # The dashboard, the management API, the health checks and /metrics.
           ports:
             - { name: http, containerPort: 8080 }
@@ -68,6 +70,9 @@ spec:
             - { name: Failover__ClusterAddress, value: "$(Failover__Member).shop-members:7101" }
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
             - { name: Failover__DataDirectory, value: /data }
+            - { name: AuditTrail__File, value: /data/audit.jsonl }
+            # A new pod is ready only when every voter's DNS cache has its address. restart.sh and the PodDisruptionBudget rely on that.
+            - { name: Health__WaitForVoterLinks, value: "true" }
             - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
             - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
               valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
@@ -84,6 +89,9 @@ spec:
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2
+          lifecycle:
+            preStop: # Requests keep arriving until every node has removed this pod from its Services.
+              sleep: { seconds: 5 }
           resources:
             requests: { cpu: 250m, memory: 256Mi }
             limits: { memory: 512Mi } # No CPU limit, because a throttled coordinator delays lease renewals.

@@ -24,7 +24,8 @@ spec:
     metadata:
       labels: { app: shop-worker }
     spec:
-      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
+      terminationGracePeriodSeconds: 45 # Longer than preStop plus the host's shutdown timeout of 30 s.
+      shareProcessNamespace: true # Otherwise .NET is PID 1, which ignores a SIGTERM that arrives early in its startup.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -32,7 +33,8 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: shop
-          image: shop:latest
+          image: shop:v1 # Give each build a new tag. With "latest", a container that restarts would upgrade itself.
+          imagePullPolicy: IfNotPresent
           ports:
             - { name: http, containerPort: 8080 }
             - { name: cluster, containerPort: 7101 }
@@ -65,6 +67,9 @@ spec:
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2
+          lifecycle:
+            preStop: # Requests keep arriving until every node has removed this pod from its Services.
+              sleep: { seconds: 5 }
           resources:
             requests: { cpu: 250m, memory: 256Mi }
             limits: { memory: 512Mi } # No CPU limit, because a throttled leader can lose its lease.

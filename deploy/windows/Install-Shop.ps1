@@ -34,6 +34,7 @@ $environment = @(
     "Failover__Member=$Member"
     "Failover__ListenAddress=*:$port"
     "Failover__DataDirectory=$DataDirectory"
+    "AuditTrail__File=$DataDirectory\audit.jsonl" # The application passes this to AddAuditFile.
     'Failover__TrustNetwork=true'
     'ASPNETCORE_URLS=http://127.0.0.1:8080'
 ) + ($Members.GetEnumerator() | ForEach-Object { "Failover__Members__$($_.Key)=$($_.Value)" })

@@ -4,12 +4,17 @@ using OpenTelemetry.Trace;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSystemd().AddWindowsService(); // Each is a no-op unless that service manager started the process.
-builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
+var failover = builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddElection("jobs")
     .AddLeaderService<Jobs>("jobs")
     .ConfigureHttp(http => http.AllowAnonymousOnLoopback = builder.Environment.IsDevelopment());
+if (builder.Configuration["AuditTrail:File"] is { Length: > 0 } auditFile)
+{
+    failover.AddAuditFile(auditFile);
+}
+
 Web.OperatorTokens.AddTo(builder);
-builder.Services.AddHealthChecks().AddFailover("jobs");
+builder.Services.AddHealthChecks().AddFailover("jobs").AddFailoverVoterLinks();
 if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Set if there is a collector, such as Aspire's dashboard.
 {
     builder.Services.AddOpenTelemetry()
