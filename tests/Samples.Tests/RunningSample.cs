@@ -28,7 +28,9 @@ internal sealed class RunningSample : IAsyncDisposable
     /// <summary>Starts a sample through another program, and with more in its environment.</summary>
     public RunningSample(string name, string[] launcher, IReadOnlyDictionary<string, string> environment, params string[] arguments)
     {
-        string[] command = [.. launcher, "dotnet", PathOf(name), $"--Failover:DataDirectory={_data.FullName}", .. arguments];
+        string[] verbs = [.. arguments.TakeWhile(argument => !argument.StartsWith('-'))];
+        string[] command =
+            [.. launcher, "dotnet", PathOf(name), .. verbs, $"--Failover:DataDirectory={_data.FullName}", .. arguments[verbs.Length..]];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
@@ -47,6 +49,8 @@ internal sealed class RunningSample : IAsyncDisposable
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
     }
+
+    public bool HasExited => _isKilled || _process.HasExited;
 
     /// <summary>Everything that the sample has printed so far.</summary>
     public string Output
@@ -114,6 +118,14 @@ internal sealed class RunningSample : IAsyncDisposable
         {
             throw new TimeoutException($"The sample never printed {description}, but:\n{string.Join('\n', _lines)}");
         }
+    }
+
+    /// <summary>Sends SIGTERM, and returns the exit code. Not for Windows.</summary>
+    public async Task<int> TerminateAsync()
+    {
+        using var kill = Process.Start("/bin/sh", ["-c", $"kill {_process.Id}"]);
+        await _process.WaitForExitAsync().WaitAsync(HangTimeout, TestContext.Current.CancellationToken);
+        return _process.ExitCode;
     }
 
     /// <summary>Kills the sample. May be repeated.</summary>

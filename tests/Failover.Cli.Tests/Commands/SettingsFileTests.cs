@@ -90,7 +90,8 @@ public sealed class SettingsFileTests : IDisposable
     public async Task Voters_outside_the_Failover_section_are_rejected_with_the_fix(string content, string key, string setting)
     {
         await File.WriteAllTextAsync(SettingsFile, content, Cancelled);
-        string[][] commands = [["serve", "--settings", SettingsFile], ["run", "jobs", "--settings", SettingsFile, "--", ToolProcess.DotNet]];
+        string[][] commands =
+            [["serve", "--settings", SettingsFile], ["run", "jobs", "--settings", SettingsFile, "--", ToolProcess.DotNet]];
         foreach (var command in commands)
         {
             var tool = new Tool();

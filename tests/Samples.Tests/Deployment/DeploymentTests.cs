@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
 using YamlDotNet.Core;
@@ -10,6 +11,9 @@ namespace Samples.Tests.Deployment;
 /// <summary>The files of <c>deploy/</c>, as far as they can be checked without their platforms.</summary>
 public sealed class DeploymentTests
 {
+    /// <summary>The default of <c>HostOptions.ShutdownTimeout</c>.</summary>
+    private const int ShutdownSeconds = 30;
+
     private static readonly string[] Names = ["n1", "n2", "n3"];
 
     [Theory]
@@ -63,6 +67,31 @@ public sealed class DeploymentTests
             peer => peer.PodSelector.MatchLabels.SequenceEqual(workers.Spec.Selector.MatchLabels));
     }
 
+    [Theory]
+    [InlineData("shop.yaml")]
+    [InlineData("voters.yaml")]
+    [InlineData("workers.yaml")]
+    public void A_pod_stops_gracefully_and_restarts_with_the_same_image(string file)
+    {
+        var pod = Deployments.PodOf(file);
+        var container = Assert.Single(pod.Containers);
+
+        Assert.True(pod.ShareProcessNamespace);
+        Assert.InRange(container.Lifecycle.PreStop.Sleep.Seconds, 1, pod.TerminationGracePeriodSeconds!.Value - ShutdownSeconds - 1);
+        Assert.Matches(":(?!latest$)[^/]+$", container.Image);
+        Assert.Equal("IfNotPresent", container.ImagePullPolicy);
+    }
+
+    [Theory]
+    [InlineData("docker/compose.yaml", "/data/")]
+    [InlineData("kubernetes/shop.yaml", "/data/")]
+    [InlineData("kubernetes/voters.yaml", "/data/")]
+    [InlineData("systemd/shop.service", "%S/shop/")]
+    [InlineData("systemd/failover.service", "%S/failover/")]
+    [InlineData("windows/Install-Shop.ps1", @"$DataDirectory\")]
+    public void A_voter_keeps_an_audit_file_in_its_data_directory(string file, string directory) =>
+        Assert.Matches($@"AuditTrail__File(=|: |, value: ){Regex.Escape(directory)}audit\.jsonl", Deployments.Text($"deploy/{file}"));
+
     [Fact]
     public void The_repair_pod_mounts_a_voters_volume_as_the_same_user()
     {
@@ -104,6 +133,13 @@ public sealed class DeploymentTests
         // One image for several services would be built by each of them at the same time.
         Assert.All(file.Services.Values, service => Assert.Null(service.Image));
         Assert.Equal(file.Services.Keys, file.Volumes.Keys);
+
+        // A missing token is an error. Its file reaches neither git nor an image.
+        Assert.All(
+            file.Services.Values,
+            service => Assert.StartsWith("${FAILOVER_TOKEN:?", service.Environment["Operators__admin"], StringComparison.Ordinal));
+        string[] ignoreFiles = [".gitignore", "Dockerfile.dockerignore", "failover.Dockerfile.dockerignore"];
+        Assert.All(ignoreFiles, name => Assert.Matches(@"(?m)^(\*\*/)?\.env\r?$", Deployments.Text($"deploy/docker/{name}")));
     }
 
     [Theory]

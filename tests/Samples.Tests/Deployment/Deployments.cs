@@ -11,7 +11,7 @@ namespace Samples.Tests.Deployment;
 /// <summary>Reads the settings of a deployment as a member would.</summary>
 internal static class Deployments
 {
-    /// <summary>The value of every Secret.</summary>
+    /// <summary>The operator's token. Every other key of a Secret has its own value.</summary>
     public const string Token = "00112233445566778899aabbccddeeff";
 
     public static string Text(string path) => File.ReadAllText(Path.Combine(AppContext.BaseDirectory, path));
@@ -41,7 +41,8 @@ internal static class Deployments
                     variable.Value ?? "", (value, earlier) => value.Replace($"$({earlier.Key})", earlier.Value, StringComparison.Ordinal)),
                 { FieldRef.FieldPath: "metadata.name" } => pod,
                 { FieldRef.FieldPath: "status.podIP" } => podIp,
-                { SecretKeyRef: not null } => Token,
+                { SecretKeyRef.Key: "admin" } => Token,
+                { SecretKeyRef.Key: { } key } => $"{key}-{Token}",
                 _ => throw new NotSupportedException($"The source of {variable.Name} is not supported."),
             };
         }
@@ -50,10 +51,15 @@ internal static class Deployments
     }
 
     /// <summary>The environment of one pod of the StatefulSet in <c>shop.yaml</c>.</summary>
-    public static Dictionary<string, string> EnvironmentOfVoter(int pod)
+    public static Dictionary<string, string> EnvironmentOfVoter(int pod) =>
+        EnvironmentOf(PodOf("shop.yaml").Containers.Single(), $"shop-{pod}");
+
+    /// <summary>The pod template of a manifest's StatefulSet or Deployment.</summary>
+    public static V1PodSpec PodOf(string manifest)
     {
-        var set = KubernetesYaml.LoadAllFromString(Text("deploy/kubernetes/shop.yaml"), strict: true).OfType<V1StatefulSet>().Single();
-        return EnvironmentOf(set.Spec.Template.Spec.Containers.Single(), $"{set.Metadata.Name}-{pod}");
+        var objects = KubernetesYaml.LoadAllFromString(Text($"deploy/kubernetes/{manifest}"), strict: true);
+        return objects.OfType<V1StatefulSet>().SingleOrDefault()?.Spec.Template.Spec
+            ?? objects.OfType<V1Deployment>().Single().Spec.Template.Spec;
     }
 
     /// <summary>Three members whose lists are the same, and who have a name each.</summary>

@@ -13,6 +13,7 @@ internal sealed class NamedHosts : IAsyncDisposable
     private readonly string _prefix = $"fodep{Environment.ProcessId}";
     private readonly int _size;
     private readonly int[] _addresses;
+    private int _lastAddress = 100;
 
     private NamedHosts(int size)
     {
@@ -51,7 +52,7 @@ internal sealed class NamedHosts : IAsyncDisposable
     public async Task MoveAsync(int host)
     {
         var old = AddressOf(host);
-        _addresses[host] += 100;
+        _addresses[host] = ++_lastAddress;
         await RunAsync($"ip -n {NameOf(host)} addr del {old}/24 dev eth0");
         await RunAsync($"ip -n {NameOf(host)} addr add {AddressOf(host)}/24 dev eth0");
     }
@@ -61,12 +62,15 @@ internal sealed class NamedHosts : IAsyncDisposable
     {
         for (var host = 0; host < _size; host++)
         {
-            // In place: the file is mounted over /etc/hosts, and another of the same name would not be.
-            File.WriteAllText(
-                Path.Combine(NamesOfHosts, NameOf(host), "hosts"),
-                $"127.0.0.1 localhost\n{string.Concat(names.Select((name, other) => $"{AddressOf(other)} {name}\n"))}");
+            NameOn(host, names);
         }
     }
+
+    /// <summary>Makes one host resolve these names to the current addresses. The others keep theirs, as a DNS cache does.</summary>
+    /// <remarks>The file is written in place, because a new one would not be mounted over /etc/hosts.</remarks>
+    public void NameOn(int host, string[] names) => File.WriteAllText(
+        Path.Combine(NamesOfHosts, NameOf(host), "hosts"),
+        $"127.0.0.1 localhost\n{string.Concat(names.Select((name, other) => $"{AddressOf(other)} {name}\n"))}");
 
     public async ValueTask DisposeAsync()
     {
