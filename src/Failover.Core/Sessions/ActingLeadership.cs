@@ -1,4 +1,4 @@
 namespace Failover.Sessions;
 
-/// <summary>An active leadership of this member, with the message to send after its release once one was requested.</summary>
-internal sealed record ActingLeadership(long Term, SessionMessage.Released? Release);
+/// <summary>An active leadership of this member, with its release once one was requested.</summary>
+internal sealed record ActingLeadership(long Term, PendingRelease? Release);

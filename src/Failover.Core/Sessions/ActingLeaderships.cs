@@ -15,7 +15,7 @@ internal sealed class ActingLeaderships(
     private static readonly TimeSpan MaxHoldTime = TimeSpan.FromMilliseconds(250);
 
     private readonly SortedDictionary<string, ActingLeadership> _acting = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, SessionMessage.Released> _released = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, PendingRelease> _released = new(StringComparer.Ordinal);
 
     /// <summary>Release requests that arrived before this member applied the promotion.</summary>
     private readonly SortedDictionary<string, SessionMessage.Release> _earlyRequests = new(StringComparer.Ordinal);
@@ -26,8 +26,10 @@ internal sealed class ActingLeaderships(
     /// <summary>Whether no leadership is active and every release is in the log.</summary>
     public bool IsEmpty => _acting.Count + _released.Count == 0;
 
+    public bool IsLeading => _acting.Count > 0;
+
     /// <summary>Whether the shutdown has ended every leadership, and one goodbye message can replace their many releases.</summary>
-    public bool CanHandOverAll => _acting.Count == 0 && AreMany(_released.Count) && _released.Values.All(IsForShutdown);
+    public bool CanHandOverAll => _acting.Count == 0 && AreMany(_released.Count) && _released.Values.All(one => one.IsForShutdown);
 
     /// <summary>Until when the releases of a shutdown are held back for <see cref="CanHandOverAll"/>, or null.</summary>
     public TimeSpan? HoldsUntil { get; private set; }
@@ -56,7 +58,7 @@ internal sealed class ActingLeaderships(
         {
             var reason = isStopping ? MemberIsStopping : HasLeft;
             var message = new SessionMessage.Released(election, term, VacancyCause.HandedOver, reason, 0);
-            _released[election] = message;
+            _released[election] = new PendingRelease(message, IsForShutdown: isStopping);
             channel.SendIfOpen(message);
             return;
         }
@@ -117,7 +119,7 @@ internal sealed class ActingLeaderships(
     {
         if (_released.TryGetValue(release.Election, out var released) && released.Term == release.Term)
         {
-            channel.SendIfOpen(released);
+            channel.SendIfOpen(released.Message);
         }
         else if (Has(release.Election, release.Term))
         {
@@ -131,11 +133,11 @@ internal sealed class ActingLeaderships(
     }
 
     /// <summary>Asks the application to release, and stores the message to send to the coordinator afterwards.</summary>
-    public void RequestRelease(SessionMessage.Released release)
+    public void RequestRelease(SessionMessage.Released release, bool isForShutdown = false)
     {
         if (_acting.TryGetValue(release.Election, out var acting) && acting.Term == release.Term && acting.Release is null)
         {
-            _acting[release.Election] = acting with { Release = release };
+            _acting[release.Election] = acting with { Release = new PendingRelease(release, isForShutdown) };
             output(new SessionOutput.RequestRelease(release.Election, release.Term, release.Reason ?? VacancyText.Of(release.Cause)));
         }
     }
@@ -146,7 +148,8 @@ internal sealed class ActingLeaderships(
         HoldsUntil = AreMany(_acting.Count) ? now + MaxHoldTime : null;
         foreach (var (election, acting) in _acting.ToArray())
         {
-            RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, MemberIsStopping, 0));
+            var release = new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, MemberIsStopping, 0);
+            RequestRelease(release, isForShutdown: true);
         }
     }
 
@@ -168,13 +171,14 @@ internal sealed class ActingLeaderships(
             return false;
         }
 
-        var message = acting.Release ?? new SessionMessage.Released(election, term, VacancyCause.Resigned, null, 0);
+        var release = acting.Release
+            ?? new PendingRelease(new SessionMessage.Released(election, term, VacancyCause.Resigned, null, 0), IsForShutdown: false);
         _acting.Remove(election);
-        _released[election] = message;
-        output(new SessionOutput.LeadershipEnded(election, term, message.Reason ?? "released"));
-        if (HoldsUntil is null || !IsForShutdown(message))
+        _released[election] = release;
+        output(new SessionOutput.LeadershipEnded(election, term, release.Message.Reason ?? "released"));
+        if (HoldsUntil is null || !release.IsForShutdown)
         {
-            channel.SendIfOpen(message);
+            channel.SendIfOpen(release.Message);
         }
 
         return true;
@@ -189,7 +193,7 @@ internal sealed class ActingLeaderships(
         HoldsUntil = null;
         foreach (var released in _released.Values)
         {
-            channel.SendIfOpen(released);
+            channel.SendIfOpen(released.Message);
         }
     }
 
@@ -215,9 +219,6 @@ internal sealed class ActingLeaderships(
 
     /// <summary>A coordinator without election groups ignores <see cref="SessionMessage.Goodbye.HandOverReason"/>.</summary>
     private bool AreMany(int count) => count > settings.ManyLeaderships && channel.MaxFormat >= DataFormat.WithGroups;
-
-    private static bool IsForShutdown(SessionMessage.Released release) =>
-        release is { Cause: VacancyCause.HandedOver, Reason: MemberIsStopping, QuarantineMs: 0 };
 
     private static bool HasPreviousLeaderStopped(ClusterState state, string election) =>
         state.Elections.GetValueOrDefault(election)?.History is [.., var previous, _] && !state.IsOpen(previous.Leader);

@@ -396,9 +396,10 @@ internal sealed class MemberSession
     /// <summary>Ends the session and all its leaderships. The next session has a new incarnation.</summary>
     private void EndSession(string reason, TimeSpan now)
     {
+        var wasLeading = _leaderships.IsLeading;
         _leaderships.EndAll(reason);
         _lease.Reset();
-        Output(new SessionOutput.EndLease(Id, reason));
+        Output(new SessionOutput.EndLease(Id, reason, wasLeading));
         Id = Id with { Incarnation = Id.Incarnation + 1 };
         if (_shutdown.HasBegun)
         {

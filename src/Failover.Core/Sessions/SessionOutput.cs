@@ -17,8 +17,8 @@ internal abstract record SessionOutput
     /// <summary>The session's lease is now valid until the given time. Each session has its own lease.</summary>
     public sealed record ExtendLease(SessionId Session, TimeSpan Until) : SessionOutput;
 
-    /// <summary>The session and its lease have ended.</summary>
-    public sealed record EndLease(SessionId Session, string Reason) : SessionOutput;
+    /// <summary>The session and its lease have ended, and with them the leaderships, if it had any.</summary>
+    public sealed record EndLease(SessionId Session, string Reason, bool WasLeading) : SessionOutput;
 
     public sealed record LeadershipBegan(string Election, long Term) : SessionOutput;
 

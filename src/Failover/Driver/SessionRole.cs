@@ -16,9 +16,6 @@ internal sealed class SessionRole(
 {
     private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Why the last leadership of the current session ended.</summary>
-    private string? _leadershipEndReason;
-
     /// <summary>Whether the end of the last session also ended a leadership, and was therefore logged as a failover.</summary>
     private bool _wasLeading;
 
@@ -59,7 +56,6 @@ internal sealed class SessionRole(
                 notifier.Find(release.Election)?.OnReleaseRequested(release.Term, release.Reason);
                 break;
             case SessionOutput.LeadershipEnded ended:
-                _leadershipEndReason = ended.Reason;
                 notifier.Find(ended.Election)?.OnLeadershipEnded(ended.Term, ended.Reason);
                 break;
             case SessionOutput.LeaseConfirmed confirmed:
@@ -132,7 +128,7 @@ internal sealed class SessionRole(
         context.Candidacies.Waiters.CompleteSettled();
         if (leases.End(end.Session, end.Reason))
         {
-            (_wasLeading, _leadershipEndReason) = (_leadershipEndReason == end.Reason, null);
+            _wasLeading = end.WasLeading;
             var (severity, name) = (Severity.OfRoutine(context.IsStopping || _wasLeading), end.Session.ToString());
             logger.SessionEnded(severity, name, LogText.Of(end.Reason));
             context.Feed.Signal();
