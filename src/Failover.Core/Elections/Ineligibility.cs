@@ -11,6 +11,13 @@ internal sealed record Ineligibility(IneligibilityReason Reason, string? Detail 
     /// <summary>Whether an operator may override the reason by force.</summary>
     public bool CanForce => Reason is IneligibilityReason.Unfit or IneligibilityReason.Drained or IneligibilityReason.Quarantined;
 
+    /// <summary>
+    /// Whether the member is only late: its session is open, but it is reconnecting or its renewals are delayed. That usually ends by
+    /// itself, so commands and plans wait briefly for such a member.
+    /// </summary>
+    public static bool IsLate(IneligibilityReason? reason) =>
+        reason is IneligibilityReason.NotConnected or IneligibilityReason.NotConfirmed or IneligibilityReason.NoRecentAcknowledgement;
+
     /// <summary>The reason as a sentence about the member. The state machine must not use it.</summary>
     public string Describe() => Reason switch
     {

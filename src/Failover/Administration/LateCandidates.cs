@@ -10,22 +10,13 @@ internal static class LateCandidates
 
     public static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>
-    /// The exclusions that end by themselves, for example just after the coordinator has changed. They are compared as text, because an
-    /// explanation has no reason code.
-    /// </summary>
-    private static readonly string[] TransientExclusions =
-    [
-        new Ineligibility(IneligibilityReason.NotConnected).Describe(),
-        new Ineligibility(IneligibilityReason.NotConfirmed).Describe(),
-        new Ineligibility(IneligibilityReason.NoRecentAcknowledgement).Describe(),
-    ];
+    public static bool IsLate(CandidateReport candidate) => Ineligibility.IsLate(ReceivedTexts.ReasonOf(candidate));
 
     /// <summary>Returns the last explanation of each election. Repeats those in which a member other than the leader is late.</summary>
     public static async Task<IReadOnlyCollection<Explanation>> ExplainAsync(
         Func<string[], Task<IReadOnlyList<Explanation>>> explain,
         string[] elections,
-        string leader,
+        string? leader,
         TimeProvider time,
         CancellationToken cancellationToken)
     {
@@ -38,7 +29,7 @@ internal static class LateCandidates
                 latest[explanation.Election] = explanation;
             }
 
-            elections = [.. explanations.Where(explanation => explanation.Candidates.Any(IsLate)).Select(late => late.Election)];
+            elections = [.. explanations.Where(explanation => explanation.Candidates.Any(IsAwaited)).Select(late => late.Election)];
             if (elections is [] || attempt == MaxAttempts)
             {
                 return latest.Values;
@@ -47,6 +38,6 @@ internal static class LateCandidates
             await Task.Delay(RetryDelay, time, cancellationToken).ConfigureAwait(false);
         }
 
-        bool IsLate(CandidateReport candidate) => candidate.Member != leader && TransientExclusions.Contains(candidate.Excluded);
+        bool IsAwaited(CandidateReport candidate) => candidate.Member != leader && IsLate(candidate);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             OperatorCommand.Reject c when GroupRules.MustKeepRequest(state.Elections[c.Election]) =>
                 [Refuse(c, OperatorOutcome.Conflict, $"{c.Election} has no candidate to reject; remove it if its key is obsolete")],
             _ when command.ForLog() is { } known => [known],
-            OperatorCommand.Approve c => Approve(state, c) is { } approval ? [approval] : [],
+            OperatorCommand.Approve c => [Approve(state, c)],
             OperatorCommand.PromoteMember c => Promote(state, c),
             OperatorCommand.HandOverLeadership c => HandOver(state, c) is { } handOver ? [handOver] : [],
             OperatorCommand.ResignLeader c => Resign(state, c) is { } resignation ? [resignation] : [],
@@ -59,7 +59,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             $"'{member}' is not a member; the members are {OperatorRules.List([.. context.Voters.Union(context.State.Members.Keys)])}",
             "member");
 
-    private Command? Approve(ClusterState state, OperatorCommand.Approve command)
+    private Command Approve(ClusterState state, OperatorCommand.Approve command)
     {
         var election = state.Elections[command.Election];
         if (election.Request is not { } request || request.Number != command.Request)
@@ -91,9 +91,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
 
         if (Ineligible(state, election, member, command.Force, command.By) is { } why)
         {
-            return MayStillReconnect(state, election, member)
-                ? null
-                : Refuse(command, OperatorOutcome.NotEligible, why, "candidate", request.Number);
+            return Refuse(command, OperatorOutcome.NotEligible, why, "candidate", request.Number);
         }
 
         var session = state.SessionOf(member)!.Id;
@@ -125,9 +123,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
 
         if (Ineligible(state, election, command.Candidate, command.Force, command.By) is { } why)
         {
-            return MayStillReconnect(state, election, command.Candidate)
-                ? []
-                : [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
+            return [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
         }
 
         if (election.IsVacant)
@@ -151,10 +147,6 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         expectedTerm is { } term && term != election.Term
             ? Refuse(command, OperatorOutcome.Stale, $"{election.Name} has changed: {DecisionRules.Describe(election)}", "expectedTerm")
             : null;
-
-    /// <summary>Whether the command should wait, because the member may be about to reconnect to this new coordinator.</summary>
-    private bool MayStillReconnect(ClusterState state, ElectionState election, string member) => state.SessionOf(member) is { } session
-        && candidates.WhyUnavailable(session.Id) is not null && candidates.AwaitsReconnections(state, election);
 
     /// <summary>Why the operator cannot promote the member, or null.</summary>
     private string? Ineligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)
@@ -215,7 +207,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             return new Command.BeginHandOver(command.Election, election.Term, command.Target, command.By) { IsRoutine = command.IsRoutine };
         }
 
-        return candidates.AwaitsReconnections(state, election) ? null : Refuse(command, OperatorOutcome.Conflict, refusal);
+        return Refuse(command, OperatorOutcome.Conflict, refusal);
     }
 
     private Command[] SetPolicyInFormat3(ClusterState state, OperatorCommand.SetPolicy command) =>

@@ -54,24 +54,41 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
         }
     }
 
-    private static string? CandidateOf(ClusterState state, OperatorCommand command) => command switch
+    /// <summary>Whether the member that the command would promote is late. A handover without a target can use any successor.</summary>
+    private bool IsCandidateLate(ClusterState state, OperatorCommand command)
     {
-        OperatorCommand.Approve approval =>
-            approval.Candidate ?? state.Elections.GetValueOrDefault(approval.Election)?.Request?.Candidate?.Member,
-        OperatorCommand.PromoteMember promotion => promotion.Candidate,
-        OperatorCommand.HandOverLeadership handOver => handOver.Target,
-        _ => null,
-    };
+        if (command.About is not { } name || !state.Elections.TryGetValue(name, out var election))
+        {
+            return false;
+        }
+
+        return command switch
+        {
+            OperatorCommand.Approve approval => IsLate(state, approval.Candidate ?? election.Request?.Candidate?.Member),
+            OperatorCommand.PromoteMember promotion => IsLate(state, promotion.Candidate),
+            OperatorCommand.HandOverLeadership { Target: { } target } => IsLate(state, target),
+            OperatorCommand.HandOverLeadership => AreSuccessorsLate(state, election),
+            _ => false,
+        };
+    }
+
+    private bool AreSuccessorsLate(ClusterState state, ElectionState election)
+    {
+        string[] others = [.. election.Candidates.Keys.Where(member => member != election.Leader?.Member)];
+        return others.Any(member => IsLate(state, member))
+            && others.All(member => Eligibility.Check(state, election, member, candidates) is not null);
+    }
+
+    private bool IsLate(ClusterState state, string? member) =>
+        member is not null && state.SessionOf(member) is { } session && Ineligibility.IsLate(candidates.WhyUnavailable(session.Id));
 
     /// <summary>
-    /// A burst of promotions can delay a candidate's renewals or make it reconnect. Its remaining commands then wait for up to half a lease
-    /// instead of being rejected, which also pauses the burst.
+    /// A new coordinator or a burst of promotions can make a candidate late. Its commands then wait for up to half a lease instead of being
+    /// rejected, which also pauses the burst.
     /// </summary>
     private bool AwaitsCandidate(ClusterState state, PendingCommand pending)
     {
-        if (CandidateOf(state, pending.Command) is not { } member
-            || state.SessionOf(member) is not { } session
-            || candidates.WhyUnavailable(session.Id) is null or IneligibilityReason.SessionIsClosing or IneligibilityReason.ShuttingDown)
+        if (!IsCandidateLate(state, pending.Command))
         {
             return false;
         }
