@@ -100,11 +100,6 @@ internal sealed class BalanceCommand : ClusterCommand
 
     private static bool IsDone(BalanceMove move) => move.Outcome == OperatorOutcome.Done;
 
-    /// <summary>An approved leader counts as an operator's choice, which is then reported as the reason.</summary>
-    private static bool MayNeedApproval(BalanceExclusion skipped) =>
-        skipped.Reason.EndsWith("approval", StringComparison.Ordinal)
-        || skipped.Reason.EndsWith("chose the leader", StringComparison.Ordinal);
-
     private void Print(Call call, BalanceReport report)
     {
         var (printer, done) = (call.Printer, report.Moves.Count(IsDone));
@@ -135,7 +130,7 @@ internal sealed class BalanceCommand : ClusterCommand
         }
 
         HandoverView.PrintSkipped(printer, report);
-        if (!_approve.IsSet(call) && report.LeftOut.Any(MayNeedApproval))
+        if (!_approve.IsSet(call) && report.LeftOut.Select(ReceivedTexts.KindOf).Contains(BalanceExclusionKind.RequiresApproval))
         {
             printer.Line("To include those that require approval: ", Piece.Command($"{call.Repeat()} --approve"));
         }

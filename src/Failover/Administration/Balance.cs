@@ -40,7 +40,7 @@ internal sealed class Balance(
     public async Task<BalanceReport> ApproveAsync(ApprovedHandovers handovers, bool dryRun, CancellationToken cancellationToken)
     {
         var state = feed.State;
-        _guarded = [.. state.Elections.Values.Where(election => NeedsApproval(state, election)).Select(election => election.Name)];
+        _guarded = [.. state.Elections.Values.Where(election => BalanceRules.RequiresApproval(state, election)).Select(one => one.Name)];
         var moves = await PlanAsync(state, int.MaxValue, cancellationToken).ConfigureAwait(false);
         return await handovers.RunAsync(
             Verb,
@@ -124,10 +124,6 @@ internal sealed class Balance(
             leader,
             _confirmed.TryGetValue(election.Name, out var best) ? [.. holders.Where(best.Contains)] : holders);
 
-    private static bool NeedsApproval(ClusterState state, ElectionState election) =>
-        election.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName
-        && BalanceRules.WhyExcluded(state, election with { ChosenBy = null, Pause = null, HandOver = null }) is not null;
-
     /// <summary>Every approved leader counts as an operator's choice, so that choice must not prevent an approved move.</summary>
     private ElectionState AsApproved(ElectionState election) =>
         _guarded.Contains(election.Name) ? election with { Policy = PromotionPolicy.Automatic, ChosenBy = null } : election;
@@ -159,10 +155,13 @@ internal sealed class Balance(
         [
             .. state.Elections.Values
                 .Where(election => election.Leader is not null && elections?.Contains(election.Name) != false)
-                .Select(election => (election.Name, Why: BalanceRules.WhyExcluded(state, AsApproved(election))))
-                .Where(election => election.Why is not null)
-                .GroupBy(election => election.Why!, election => election.Name, StringComparer.Ordinal)
-                .Select(group => new BalanceExclusion(group.Key, [.. group])),
+                .Select(AsApproved)
+                .GroupBy(election => BalanceRules.WhyExcluded(state, election))
+                .Where(group => group.Key is not null)
+                .Select(group => new BalanceExclusion(group.Key!, [.. group.Select(election => election.Name)])
+                {
+                    Kind = BalanceRules.FindExclusion(state, group.First())!.Value,
+                }),
         ],
     };
 
