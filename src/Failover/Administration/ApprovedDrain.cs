@@ -1,7 +1,6 @@
 using Failover.Elections;
 using Failover.Membership;
 using Failover.Operations;
-using Failover.Promotion;
 using Failover.Shared;
 
 namespace Failover.Administration;
@@ -51,34 +50,12 @@ internal sealed class ApprovedDrain(
         return await FinishAsync(expected, report, cancellationToken).ConfigureAwait(false) with { Handovers = report };
     }
 
-    /// <summary>The eligible candidates that rank equally, except for their load.</summary>
-    private static string[] FindSuccessors(Explanation explanation, string leader)
-    {
-        CandidateReport[] ranked = [.. explanation.Candidates.Where(candidate => candidate.Rank is not null && candidate.Member != leader)];
-        return
-        [
-            .. ranked.Where(candidate => (candidate.Priority, candidate.Position) == (ranked[0].Priority, ranked[0].Position))
-                .Select(candidate => candidate.Member),
-        ];
-    }
-
     /// <summary>A paused election keeps its leader, as in a plain drain.</summary>
-    private async Task<BalanceMove[]> PlanAsync(ClusterState state, CancellationToken cancellationToken)
+    private Task<BalanceMove[]> PlanAsync(ClusterState state, CancellationToken cancellationToken)
     {
         var waiting = OperatorRules.LeftVacantBy(state, Member).Where(name => state.Elections[name] is { Pause: null, HandOver: null });
-        var explanations = await LateCandidates.ExplainAsync(
-            names => BulkExecution.ExplainAllAsync(operations, names, cancellationToken), [.. waiting], Member, time, cancellationToken)
-            .ConfigureAwait(false);
-        var successors = explanations.ToDictionary(explanation => explanation.Election, explanation => FindSuccessors(explanation, Member));
-        return
-        [
-            .. state.Elections.Values.Where(election => election.Leader is not null)
-                .Select(election =>
-                    new LeadershipPlacement(election.Name, election.Leader!.Value.Member, successors.GetValueOrDefault(election.Name, [])))
-                .GroupBy(placement => state.BalanceScopeOf(placement.Election))
-                .SelectMany(scope => LeadershipSpread.Plan([.. scope]))
-                .Select(move => new BalanceMove(move.Election, state.Elections[move.Election].Term, move.From, move.To)),
-        ];
+        return new MovePlanner(names => BulkExecution.ExplainAllAsync(operations, names, cancellationToken), Member, time)
+            .PlanAsync(state, waiting.ToHashSet(), mayBalance: _ => false, int.MaxValue, cancellationToken);
     }
 
     private async Task<DrainResult> FinishAsync(DrainResult expected, BalanceReport report, CancellationToken cancellationToken)

@@ -7,11 +7,7 @@ using Failover.Shared;
 
 namespace Failover.Administration;
 
-/// <summary>
-/// Balances leaderships through handovers. Plans on the local state, then queries the coordinator for each election that would move,
-/// because only the coordinator knows the reported positions and which members are reachable. Each handover is conditional on the term that
-/// was planned for.
-/// </summary>
+/// <summary>Balances leaderships through handovers. Each handover is conditional on the term that was planned for.</summary>
 internal sealed class Balance(
     FailoverOperations operations, ClusterFeed feed, OperatorNote by, IReadOnlySet<string>? elections, TimeProvider timeProvider)
 {
@@ -22,13 +18,9 @@ internal sealed class Balance(
     private const int MaxMoves = 40;
     private const int MaxAtOnce = 4;
     private const int MaxApprovedAtOnce = 32;
-    private const int MaxRequestsAtOnce = 16;
 
     /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
-
-    /// <summary>The members that may lead each election, according to the coordinator.</summary>
-    private readonly Dictionary<string, IReadOnlyCollection<string>> _confirmed = new(StringComparer.Ordinal);
 
     /// <summary>The elections that move only because the caller approves.</summary>
     private HashSet<string> _guarded = [];
@@ -64,7 +56,7 @@ internal sealed class Balance(
         var started = timeProvider.GetTimestamp();
         var state = feed.State;
         var moves = await PlanAsync(state, MaxMoves, cancellationToken).ConfigureAwait(false);
-        var done = new BalanceMove?[Math.Min(moves.Count, MaxMoves)];
+        var done = new BalanceMove?[Math.Min(moves.Length, MaxMoves)];
         await Parallel.ForEachAsync(
             Enumerable.Range(0, done.Length),
             new ParallelOptions { MaxDegreeOfParallelism = MaxAtOnce, CancellationToken = cancellationToken },
@@ -76,7 +68,7 @@ internal sealed class Balance(
                 }
             }).ConfigureAwait(false);
         BalanceMove[] tried = [.. done.OfType<BalanceMove>()];
-        return Report(state, tried) with { Remaining = moves.Count - tried.Length };
+        return Report(state, tried) with { Remaining = moves.Length - tried.Length };
     }
 
     private async Task<BalanceMove> HandOverAsync(BalanceMove move, CancellationToken cancellationToken)
@@ -87,66 +79,16 @@ internal sealed class Balance(
         return move with { Outcome = result.Outcome, Problem = result.Done ? null : result.Message };
     }
 
-    /// <summary>Plans the handovers for the most even distribution. Only the first ones are confirmed with the coordinator.</summary>
-    private async Task<IReadOnlyList<BalanceMove>> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken)
+    private Task<BalanceMove[]> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken)
     {
-        while (true)
-        {
-            // Each set or group is spread separately, as automatic balancing does, so that neither undoes the other's moves.
-            var moves = Placements(state).GroupBy(placement => state.BalanceScopeOf(placement.Election))
-                .SelectMany(group => LeadershipSpread.Plan([.. group]))
-                .ToArray();
-            var unknown = moves.Take(first).Where(move => !_confirmed.ContainsKey(move.Election)).ToArray();
-            if (unknown.Length == 0)
-            {
-                return [.. moves.Select(move => new BalanceMove(move.Election, state.Elections[move.Election].Term, move.From, move.To))];
-            }
-
-            var holders = await BulkExecution.MapAsync(
-                unknown,
-                MaxRequestsAtOnce,
-                async (move, token) => FindBest(await operations.ExplainAsync(move.Election, token).ConfigureAwait(false), move.From),
-                cancellationToken).ConfigureAwait(false);
-            foreach (var (move, best) in unknown.Zip(holders))
-            {
-                _confirmed[move.Election] = best;
-            }
-        }
+        var approved = state with { Elections = ElectionTable.Of(state.Elections.Values.Select(AsApproved)) };
+        return new MovePlanner(names => BulkExecution.ExplainAllAsync(operations, names, cancellationToken), drained: null, timeProvider)
+            .PlanAsync(approved, leaving: new HashSet<string>(), name => elections?.Contains(name) != false, first, cancellationToken);
     }
-
-    private IEnumerable<LeadershipPlacement> Placements(ClusterState state) =>
-        from election in state.Elections.Values
-        where election.Leader is not null
-        let leader = election.Leader!.Value.Member
-        let holders = elections?.Contains(election.Name) == false ? [] : BalanceRules.FindHolders(state, AsApproved(election))
-        select new LeadershipPlacement(
-            election.Name,
-            leader,
-            _confirmed.TryGetValue(election.Name, out var best) ? [.. holders.Where(best.Contains)] : holders);
 
     /// <summary>Every approved leader counts as an operator's choice, so that choice must not prevent an approved move.</summary>
     private ElectionState AsApproved(ElectionState election) =>
         _guarded.Contains(election.Name) ? election with { Policy = PromotionPolicy.Automatic, ChosenBy = null } : election;
-
-    /// <summary>
-    /// Returns the candidates with the highest priority. If their positions differ, position takes precedence over balance: the leader
-    /// stays if it is one of them, and otherwise yields to the highest position.
-    /// </summary>
-    private static IReadOnlyCollection<string> FindBest(Explanation? explanation, string leader)
-    {
-        CandidateReport[] eligible = [.. explanation?.Candidates.Where(candidate => candidate.Rank is not null) ?? []];
-        if (eligible.All(candidate => candidate.Member != leader))
-        {
-            return [];
-        }
-
-        var priority = eligible.Max(candidate => candidate.Priority);
-        var highest = eligible.Where(candidate => candidate.Priority == priority).ToArray();
-        var position = highest.Max(candidate => candidate.Position);
-        return highest.All(candidate => candidate.Position == position) ? [.. highest.Select(candidate => candidate.Member)]
-            : highest.Any(candidate => candidate.Member == leader) ? [leader]
-            : [.. highest.Where(candidate => candidate.Position == position).Select(candidate => candidate.Member)];
-    }
 
     private BalanceReport Report(ClusterState state, IReadOnlyList<BalanceMove> moves) => new()
     {
