@@ -4,6 +4,9 @@ namespace Failover.Shared;
 internal static class AuditVerbs
 {
     public const string Promoted = "promoted";
+    public const string Vacated = "vacated";
+    public const string ResignationBegan = "resignation-began";
+    public const string RequestApproved = "request-approved";
     public const string Drained = "drained";
     public const string Deposed = "deposed";
     public const string HandOverBegan = "hand-over-began";

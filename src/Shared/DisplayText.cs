@@ -29,15 +29,26 @@ internal static class DisplayText
         "fit" => "healthy again",
         "unfit" => "marked unhealthy",
         AuditVerbs.HandOverBegan => "handover started",
-        "resignation-began" => "resignation started",
+        AuditVerbs.ResignationBegan => "resignation started",
         "members-changed" => "voters changed",
+        "drain-refused" when PlanTexts.IsApproval(record) => "drain approved",
+        "balance-refused" when PlanTexts.IsApproval(record) => "balance approved",
+        "balance-refused" when PlanTexts.IsCompletion(record) => "balance completed",
         var verb when verb.EndsWith(Rejected, StringComparison.Ordinal) => $"{Spaced(verb[..^Rejected.Length])} rejected",
         var verb => Spaced(verb),
     };
 
+    /// <summary>Whether a command was rejected. The approval of a drain or balance is only stored as a rejection.</summary>
+    public static bool IsRejection(AuditRecord record) => record.Refused && !PlanTexts.IsDecision(record.Detail);
+
     /// <summary>Combines a record's cause, reason and detail. An operator's reason is never reworded.</summary>
     public static string Explanation(AuditRecord record)
     {
+        if (record.Refused && !IsRejection(record))
+        {
+            return $"{record.Reason}; {PlanTexts.Describe(record)}";
+        }
+
         // The cluster's own reason moves to the detail if the operator gave one.
         var isOperators = record.Actor is not (null or "settings") && (record.Detail is not null || !record.Refused);
         var reason = isOperators ? record.Reason : WithKeys(record.Reason);

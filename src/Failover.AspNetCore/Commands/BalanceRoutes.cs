@@ -48,9 +48,17 @@ internal sealed class BalanceRoutes(ManagementApi api)
             throw;
         }
 
-        var elections = await FindElectionsAsync(caller, body.Select, context.RequestAborted);
-        var report = await api.Operations.BalanceAsync(
-            new BalanceRequest(by) { Elections = elections, Approve = body.Approve, DryRun = body.DryRun }, context.RequestAborted);
+        var request = new BalanceRequest(by)
+        {
+            Approve = body.Approve,
+            ExpectedPlan = body.ExpectedPlan,
+            IncludeChosen = body.IncludeChosen,
+            DryRun = body.DryRun,
+        };
+        request = caller.Elections == ElectionAccess.Everything
+            ? request with { Selector = body.Select }
+            : request with { Elections = await FindElectionsAsync(caller, body.Select, context.RequestAborted) };
+        var report = await api.Operations.BalanceAsync(request, context.RequestAborted);
         api.Logger.Balanced(
             actor,
             caller.Method,
@@ -61,15 +69,10 @@ internal sealed class BalanceRoutes(ManagementApi api)
         await ResponseWriter.JsonAsync(context, report, FailoverJson.Default.BalanceReport);
     }
 
-    /// <summary>The selected elections that the caller may operate; null for all.</summary>
-    private async ValueTask<IReadOnlySet<string>?> FindElectionsAsync(
+    /// <summary>The selected elections that the caller may operate.</summary>
+    private async ValueTask<IReadOnlySet<string>> FindElectionsAsync(
         Caller caller, ElectionSelector? selector, CancellationToken cancellationToken)
     {
-        if (selector is null && caller.Elections == ElectionAccess.Everything)
-        {
-            return null;
-        }
-
         var allowed = new HashSet<string>(StringComparer.Ordinal);
         foreach (var election in await api.ViewFor(caller).SelectAsync(selector ?? ElectionSelector.All, cancellationToken))
         {

@@ -72,7 +72,7 @@ internal sealed class CommandRoutes(ManagementApi api)
         }, BulkForms.Remove),
         Post(new CommandDefinition<DrainBody>("drain", HttpJson.Of<DrainBody>(), ReasonRule.Required,
             "Hands over the member's leaderships and makes it ineligible to lead.",
-            (name, _, by) => new OperatorCommand.DrainMember(name, by))
+            (name, body, by) => new OperatorCommand.DrainMember(name, by) { ExpectedPlan = body.ExpectedPlan })
         {
             IsAboutMember = true,
             Approves = body => body.Approve,

@@ -14,4 +14,12 @@ internal sealed record BalanceBody : CommandBody
         "several operators, nothing moves until the last one has sent this command.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Approve { get; init; }
+
+    [Description("With approve, the plan of the dry run that was reviewed. If the plan has changed, nothing is approved.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExpectedPlan { get; init; }
+
+    [Description("Also moves leaders that an operator chose, for example with a handover.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IncludeChosen { get; init; }
 }

@@ -11,4 +11,8 @@ internal sealed record DrainBody : CommandBody
         "nothing moves until the last one has sent this command.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Approve { get; init; }
+
+    [Description("With approve, the plan of the dry run that was reviewed. If the plan has changed, nothing is approved.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExpectedPlan { get; init; }
 }

@@ -26,7 +26,8 @@ internal sealed class ApproveOption
         {
             return await call.Client.ExecuteAsync<T>(route, body, key, cancellationToken);
         }
-        catch (CliException error) when (error is { Outcome: OperatorOutcome.Invalid, Field: "approve" or "select" })
+        catch (CliException error)
+            when (error is { Outcome: OperatorOutcome.Invalid, Field: "approve" or "select" or "includeChosen" or "expectedPlan" })
         {
             throw error.WithNext(
                 [$"{call.Client.Current} may run an earlier release. Use an upgraded member, or move the leaderships with 'hand-over'."]);

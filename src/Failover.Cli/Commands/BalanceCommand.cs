@@ -7,6 +7,11 @@ internal sealed class BalanceCommand : ClusterCommand
     private readonly SelectorOptions _selector;
     private readonly ApproveOption _approve;
 
+    private readonly Option<bool> _includeChosen = new("--include-chosen")
+    {
+        Description = "Also move leaders that an operator chose, for example with hand-over.",
+    };
+
     public BalanceCommand()
         : base(
             "balance",
@@ -27,6 +32,7 @@ internal sealed class BalanceCommand : ClusterCommand
         });
         _selector = new SelectorOptions(this, election);
         _approve = new ApproveOption(this);
+        Options.Add(_includeChosen);
     }
 
     // Each response waits for several handovers, and each handover waits for the application to release.
@@ -39,23 +45,39 @@ internal sealed class BalanceCommand : ClusterCommand
     {
         var body = new BalanceBody
         {
-            Select = _selector.IsSet(call) ? _selector.Resolve(call, await call.GetCurrentStatusAsync(cancellationToken)) : null,
+            Select = _selector.IsSet(call) ? await ResolveAsync(call, cancellationToken) : null,
             Approve = _approve.IsSet(call),
+            IncludeChosen = call.Get(_includeChosen),
         };
         var prompt = "";
         if (Change.NeedsConfirmation(call))
         {
             var report = await ApproveOption.SendAsync<BalanceReport>(
                 call, Route, body with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+            body = body with { ExpectedPlan = report.Plan };
             if (report.Moves.Count > 0)
             {
-                HandoverView.PrintMoves(call.Printer, report.Moves);
+                HandoverView.PrintPlan(call.Printer, report);
                 prompt = HandoverView.ApprovalPrompt(report)
                     ?? $"Perform {CountText.Of(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
             }
         }
 
         return new Plan(Route, body, prompt);
+    }
+
+    /// <summary>The server applies the selector, so the status only has to show that its names exist.</summary>
+    private async Task<ElectionSelector> ResolveAsync(Call call, CancellationToken cancellationToken)
+    {
+        var scope = _selector.ScopeOf(call);
+        var isIntersection = _selector.ArgumentOf(call).Length > 0 && !_selector.NamesOf(call).IsEmpty;
+        if (!isIntersection)
+        {
+            // Few elections are in a handover, and the response has a sample for each name in any case.
+            scope = new StatusScope(scope.Selector with { State = "handover" });
+        }
+
+        return _selector.Resolve(call, await call.GetCurrentStatusAsync(scope, cancellationToken));
     }
 
     protected override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
@@ -100,13 +122,34 @@ internal sealed class BalanceCommand : ClusterCommand
 
     private static bool IsDone(BalanceMove move) => move.Outcome == OperatorOutcome.Done;
 
+    private static int Count(BalanceReport report, BalanceExclusionKind kind) =>
+        report.LeftOut.Where(skipped => ReceivedTexts.KindOf(skipped) == kind).Sum(skipped => skipped.Elections.Count);
+
+    private static string DescribeNoMoves(BalanceReport report)
+    {
+        var guarded = Count(report, BalanceExclusionKind.RequiresApproval);
+        if (guarded > 0)
+        {
+            return $"Nothing moves, even if the leaderships are uneven, because {CountText.Of(guarded, "election")} cannot get another " +
+                "leader without approval.";
+        }
+
+        return report.LeftOut.Count > 0
+            ? "Apart from the skipped elections, no handover would improve the balance."
+            : "The leaderships are already as balanced as possible among the eligible members.";
+    }
+
     private void Print(Call call, BalanceReport report)
     {
         var (printer, done) = (call.Printer, report.Moves.Count(IsDone));
-        HandoverView.PrintMoves(printer, report.IsDryRun ? report.Moves : [], listsAll: true);
+        if (report.IsDryRun || (report.IsAwaitingApproval && !Change.NeedsConfirmation(call)))
+        {
+            HandoverView.PrintPlan(printer, report, listsAll: report.IsDryRun);
+        }
+
         if (report.Moves.Count == 0)
         {
-            printer.Line("The leaderships are already as balanced as possible among the eligible members.");
+            printer.Line(DescribeNoMoves(report));
         }
         else if (report.IsAwaitingApproval)
         {
@@ -130,9 +173,14 @@ internal sealed class BalanceCommand : ClusterCommand
         }
 
         HandoverView.PrintSkipped(printer, report);
-        if (!_approve.IsSet(call) && report.LeftOut.Select(ReceivedTexts.KindOf).Contains(BalanceExclusionKind.RequiresApproval))
+        if (!_approve.IsSet(call) && Count(report, BalanceExclusionKind.RequiresApproval) > 0)
         {
             printer.Line("To include those that require approval: ", Piece.Command($"{call.Repeat()} --approve"));
+        }
+
+        if (Count(report, BalanceExclusionKind.ChosenByOperator) > 0)
+        {
+            printer.Line("To include leaders that an operator chose: ", Piece.Command($"{call.Repeat()} --include-chosen"));
         }
     }
 }

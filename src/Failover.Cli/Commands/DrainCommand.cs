@@ -18,6 +18,9 @@ internal sealed class DrainCommand : MemberCommand
 
     public override TimeSpan DefaultTimeout(ParseResult parse) => _approve.TimeoutOf(parse) ?? base.DefaultTimeout(parse);
 
+    protected override StatusScope ScopeOf(Call call) =>
+        new(new ElectionSelector { Member = call.Get(Member), State = "led" }) { MaxTerms = 0, HasAllCandidates = true };
+
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
         Plan.ForMember(member, "drain", $"Drain {member}?", new DrainBody { Approve = _approve.IsSet(call) }) with
         {
@@ -37,24 +40,32 @@ internal sealed class DrainCommand : MemberCommand
 
         var preview = await ApproveOption.SendAsync<DrainResult>(
             call, plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
-        if (preview.Handovers is not { Moves: [_, ..] moves } handovers)
+        if (preview.Handovers is not { } handovers)
         {
             return plan;
         }
 
-        if (!call.IsJson)
+        if (IsReviewed(call) && !call.IsJson)
         {
-            HandoverView.PrintMoves(call.Printer, moves);
+            HandoverView.PrintPlan(call.Printer, handovers);
         }
 
         // The other elections are released as in a plain drain, and may be left without a leader.
+        var prompt = $"Approve and perform {CountText.Of(handovers.Moves.Count, "handover")}, and drain {plan.Subject}?";
         return plan with
         {
-            Released = [.. plan.Released.ExceptBy(moves.Select(move => move.Election), election => election.Name)],
-            Prompt = HandoverView.ApprovalPrompt(handovers)
-                ?? $"Approve and perform {CountText.Of(moves.Count, "handover")}, and drain {plan.Subject}?",
+            Body = new DrainBody { Approve = true, ExpectedPlan = Change.NeedsConfirmation(call) ? handovers.Plan : null },
+            Released = [.. plan.Released.ExceptBy(handovers.Moves.Select(move => move.Election), election => election.Name)],
+            Prompt = handovers.Moves.Count == 0 ? plan.Prompt : HandoverView.ApprovalPrompt(handovers) ?? prompt,
         };
     }
+
+    // The message of a failed approval states the next step.
+    protected override Task<IReadOnlyList<string>> AdviseAsync(
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken) =>
+        _approve.IsSet(call) && error.Outcome != OperatorOutcome.NotFound
+            ? Task.FromResult<IReadOnlyList<string>>([])
+            : base.AdviseAsync(call, plan, error, cancellationToken);
 
     protected override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
     {
@@ -71,6 +82,11 @@ internal sealed class DrainCommand : MemberCommand
             return;
         }
 
+        if (!IsReviewed(call) && result.Handovers is { } approved)
+        {
+            HandoverView.PrintPlan(call.Printer, approved);
+        }
+
         if (result.Handovers is { IsAwaitingApproval: true } handovers)
         {
             HandoverView.PrintAwaited(call.Printer, handovers, call.Repeat(("--dry-run", null)));
@@ -84,4 +100,7 @@ internal sealed class DrainCommand : MemberCommand
             await ReportOutcomeAsync(call, plan, cancellationToken);
         }
     }
+
+    /// <summary>Whether the plan is shown beforehand. Otherwise the output shows the plan that was approved, which may be newer.</summary>
+    private bool IsReviewed(Call call) => Change.NeedsConfirmation(call) || call.Get(Change.DryRun);
 }

@@ -5,6 +5,9 @@ internal static class ImpactReport
 {
     private const int MaxElections = 10;
 
+    /// <summary>The new leaders of more elections are not looked up, because that would download their whole groups.</summary>
+    private const int MaxLookedUp = 1_000;
+
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
@@ -19,7 +22,8 @@ internal static class ImpactReport
         foreach (var group in groups.Take(MaxElections))
         {
             var ((leader, prospect), first, isOne) = (group.Key, group.First().Name, group.Count() == 1);
-            var subject = isOne ? first : $"{CountText.Of(group.Count(), "election")} ({first}, …)";
+            var shown = ElectionNames.Display(first);
+            var subject = isOne ? shown : $"{CountText.Of(group.Count(), "election")} ({shown}, …)";
             var effect = isOne ? prospect.Effect : ToPlural(prospect.Effect);
             printer.Note(new Piece($"{leader} leads {subject}{effect}.", prospect.Tone));
             if (prospect.Fix is "resume" or "explain")
@@ -56,12 +60,18 @@ internal static class ImpactReport
             var terms = released.ToDictionary(election => election.Name, election => election.Term);
             while (released.Count > 0)
             {
-                var status = released is [_] ? null : await call.GetStatusAsync(cancellationToken);
+                var status = released is [_] ? null : await ReadUnmovedAsync(call, released, cancellationToken);
                 ElectionStatus[] now = status is null
                     ? [await call.GetElectionAsync(released[0].Name, cancellationToken)]
                     : [.. status.Elections.Where(election => terms.ContainsKey(election.Name))];
                 if (now.All(election => IsSettled(terms[election.Name], election)) || call.Clock.GetElapsedTime(started) >= SettleTimeout)
                 {
+                    if (now.Length < released.Count && released.Count <= MaxLookedUp)
+                    {
+                        status = await call.GetStatusAsync(ScopeOf(released), cancellationToken);
+                        now = [.. status.Elections.Where(election => terms.ContainsKey(election.Name))];
+                    }
+
                     Print(call.Printer, status, now, terms);
                     return;
                 }
@@ -74,6 +84,25 @@ internal static class ImpactReport
             // The command succeeded; only the follow-up query failed.
             call.Printer.Line(Piece.Warning($"Could not look up the current leaders: {error.Message}"));
         }
+    }
+
+    /// <summary>Reads at least the elections that their former leaders still lead, or have left vacant.</summary>
+    private static async Task<ClusterStatus> ReadUnmovedAsync(
+        Call call, IReadOnlyList<ElectionStatus> released, CancellationToken cancellationToken)
+    {
+        List<ClusterStatus> parts = [];
+        foreach (var leader in released.Select(election => election.Leader!.Member).Distinct())
+        {
+            parts.Add(await call.GetStatusAsync(new StatusScope(new ElectionSelector { Member = leader }), cancellationToken));
+        }
+
+        return parts[^1] with { Elections = [.. parts.SelectMany(part => part.Elections).DistinctBy(election => election.Name)] };
+    }
+
+    private static StatusScope ScopeOf(IReadOnlyList<ElectionStatus> released)
+    {
+        var names = released.Select(one => released.Count <= MaxElections ? one.Name : one.Partition?.Set ?? one.Group ?? one.Name);
+        return new StatusScope(new ElectionSelector { Names = [.. names.Distinct()] });
     }
 
     /// <summary>Returns the effect on an election, as the rest of a sentence about it, and the command that helps, if any.</summary>
@@ -106,14 +135,22 @@ internal static class ImpactReport
 
     private static void Print(Printer printer, ClusterStatus? status, ElectionStatus[] elections, Dictionary<string, long> terms)
     {
-        if (status is null || elections.Length <= MaxElections)
+        if (status is null || terms.Count <= MaxElections)
         {
-            Array.ForEach(elections, election => Print(printer, terms[election.Name], election));
+            foreach (var election in elections)
+            {
+                Print(printer, terms[election.Name], election);
+            }
+
             return;
         }
 
         var led = elections.Where(election => election.Leader is not null).ToLookup(election => election.Term > terms[election.Name]);
-        if (led.Contains(true))
+        if (terms.Count > MaxLookedUp && elections.Length < terms.Count)
+        {
+            printer.Line(Piece.Good($"Moved: {CountText.Of(terms.Count - elections.Length + led[true].Count(), "election")}."));
+        }
+        else if (led.Contains(true))
         {
             var leaders = led[true].CountBy(election => election.Leader!.Member).Select(leader => $"{leader.Key} {leader.Value}");
             printer.Line(Piece.Good($"New leaders: {Words.List([.. leaders], MaxElections)}."));
@@ -130,21 +167,21 @@ internal static class ImpactReport
 
     private static void Print(Printer printer, long term, ElectionStatus now)
     {
-        var name = ShellWords.Quote(now.Name);
+        var (name, shown) = (ShellWords.Quote(now.Name), ElectionNames.Display(now.Name));
         if (now.Leader is { } leader)
         {
             printer.Line(now.Term > term
-                ? Piece.Good($"{leader.Member} leads {now.Name} in term {Words.Number(now.Term)}.")
-                : Piece.Warning($"{leader.Member} has not released {now.Name} yet. To check again: failover elections {name}"));
+                ? Piece.Good($"{leader.Member} leads {shown} in term {Words.Number(now.Term)}.")
+                : Piece.Warning($"{leader.Member} has not released {shown} yet. To check again: failover elections {name}"));
         }
         else if (now.Request is { } request)
         {
-            printer.Line(Piece.Bad($"{now.Name} has no leader: request {Words.Number(request.Number)} awaits approval."));
+            printer.Line(Piece.Bad($"{shown} has no leader: request {Words.Number(request.Number)} awaits approval."));
             printer.Line("  Review and decide: ", Piece.Command($"failover approve {name}"));
         }
         else
         {
-            printer.Line(Piece.Bad($"{now.Name} has no leader."));
+            printer.Line(Piece.Bad($"{shown} has no leader."));
             printer.Line("  See why: ", Piece.Command($"failover explain {name}"));
         }
     }

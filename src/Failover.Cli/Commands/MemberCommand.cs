@@ -16,10 +16,13 @@ internal abstract class MemberCommand : ClusterCommand
 
     protected virtual async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
-        var status = await call.FindStatusAsync(cancellationToken);
+        var status = await call.FindStatusAsync(ScopeOf(call), cancellationToken);
         var member = KnownNames.FindMember(call.Get(Member), status?.Members.Select(known => known.Name) ?? []);
         return MakePlan(call, member, status);
     }
+
+    /// <summary>The part of the status that the plan needs.</summary>
+    protected virtual StatusScope ScopeOf(Call call) => StatusScope.NoElections;
 
     /// <summary>Creates the plan. The status is null if the user may not view it.</summary>
     protected abstract Plan MakePlan(Call call, string member, ClusterStatus? status);
@@ -31,7 +34,8 @@ internal abstract class MemberCommand : ClusterCommand
         try
         {
             var typed = call.Get(Member);
-            string[] names = [.. (await call.GetStatusAsync(cancellationToken)).Members.Select(member => member.Name)];
+            var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
+            string[] names = [.. status.Members.Select(member => member.Name)];
             return error.Outcome == OperatorOutcome.NotFound && !names.Contains(typed, StringComparer.OrdinalIgnoreCase)
                 ? [Spelling.Suggest(typed, names, "member"), List]
                 : [List];

@@ -76,7 +76,8 @@ internal static class AuditView
         record.Member is null && record.From is null ? "" : $": {Member(record)}",
     ];
 
-    private static Piece What(AuditRecord record) => new(DisplayText.Action(record), record.Refused ? Tone.Warning : Tone.Strong);
+    private static Piece What(AuditRecord record) =>
+        new(DisplayText.Action(record), DisplayText.IsRejection(record) ? Tone.Warning : Tone.Strong);
 
     private static string Member(AuditRecord record) => (record.From, record.Member) switch
     {

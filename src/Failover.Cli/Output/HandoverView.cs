@@ -5,8 +5,19 @@ internal static class HandoverView
 {
     private const int MaxNames = 10;
 
+    /// <summary>Prints everything that an approval covers.</summary>
+    public static void PrintPlan(Printer printer, BalanceReport plan, bool listsAll = false)
+    {
+        PrintMoves(printer, plan.Moves, listsAll);
+        foreach (var group in plan.Groups.DistinctBy(group => group.Group))
+        {
+            var successors = string.Join(", ", group.Successors);
+            printer.Line($"The plan covers all keys of {group.Group}, including new ones. They may go to {successors}.");
+        }
+    }
+
     /// <summary>Prints the planned handovers; as a summary if there are many, unless <c>listsAll</c> is set.</summary>
-    public static void PrintMoves(Printer printer, IReadOnlyList<BalanceMove> moves, bool listsAll = false)
+    private static void PrintMoves(Printer printer, IReadOnlyList<BalanceMove> moves, bool listsAll)
     {
         if (moves.Count > GroupedGrid.MaxRows && !listsAll)
         {
@@ -49,6 +60,17 @@ internal static class HandoverView
             Piece.Warning($"{(report.IsDryRun ? "Would be approved" : "Approved")} by {string.Join(", ", report.ApprovedBy)}: "),
             $"{Words.Number(report.ApprovedBy.Count)} of {CountText.Of(report.ApprovalsNeeded, "approval")} ",
             $"for {CountText.Of(report.Moves.Count, "handover")}. Nothing has moved yet.");
+        foreach (var (actor, reason) in report.LapsedApprovals)
+        {
+            printer.Line(Piece.Warning($"The approval of {actor} has lapsed, because {reason}."));
+        }
+
         printer.Line("  Another operator must run, within an hour: ", Piece.Command(command));
+        if (report.Plan is null)
+        {
+            printer.Line(
+                Piece.Warning("This server runs an earlier release, which does not share approvals with upgraded members. "),
+                "All operators must use the same server, preferably an upgraded one: add --server URL.");
+        }
     }
 }

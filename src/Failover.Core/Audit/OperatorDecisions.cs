@@ -18,9 +18,6 @@ internal sealed class OperatorDecisions(ImmutableQueue<AuditRecord> bulk, Immuta
     /// <summary>The prefix of the reason of every handover that balancing starts.</summary>
     public const string BalanceReason = "balance: ";
 
-    /// <summary>The prefix of the detail of a record that holds an operator's approval of a planned drain or balance.</summary>
-    public const string PlanApproval = "awaiting further approval: ";
-
     public static readonly OperatorDecisions Empty = new([], [], 0);
 
     /// <summary>The retained records, oldest first. Merged on first use, because one entry may add thousands.</summary>

@@ -35,7 +35,7 @@ internal static class ElectionRules
 
         transition.Set(election with { Leader = null, Cause = cause, Reason = reason, Since = transition.At });
         transition.Emit(new ClusterEvent.Vacated(election.Name, election.Term, leader, cause, transition.At, reason));
-        transition.Audit("vacated", election.Name, leader.ToString(), election.Term, cause, resignation?.By, reason);
+        transition.Audit(AuditVerbs.Vacated, election.Name, leader.ToString(), election.Term, cause, resignation?.By, reason);
         if (resignation is not null)
         {
             transition.Complete(

@@ -35,7 +35,7 @@ internal static class OperatorRules
         transition.Set(election with { HandOver = handOver });
         transition.Emit(new ClusterEvent.HandOverBegan(command.Election, command.Term, handOver));
         transition.Audit(
-            handOver.IsResignation ? "resignation-began" : AuditVerbs.HandOverBegan,
+            handOver.IsResignation ? AuditVerbs.ResignationBegan : AuditVerbs.HandOverBegan,
             command.Election,
             command.Target,
             command.Term,

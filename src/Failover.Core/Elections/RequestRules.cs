@@ -1,5 +1,6 @@
 using Failover.Serialization;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -161,7 +162,7 @@ internal static class RequestRules
     {
         RequestStep.Opened => "request-opened",
         RequestStep.Revised => "request-revised",
-        RequestStep.Approved => "request-approved",
+        RequestStep.Approved => AuditVerbs.RequestApproved,
         RequestStep.TimedOut => "request-timed-out",
         RequestStep.Escalated => "request-escalated",
         _ => throw new ArgumentOutOfRangeException(nameof(step)),

@@ -18,6 +18,6 @@ public enum BalanceExclusionKind
     /// <summary>A custom policy chooses the leader.</summary>
     CustomPolicy = 4,
 
-    /// <summary>An operator chose the leader.</summary>
+    /// <summary>An operator chose the leader; see <see cref="BalanceRequest.IncludeChosen"/>.</summary>
     ChosenByOperator = 5,
 }

@@ -20,9 +20,21 @@ public sealed record BalanceReport
 
     /// <summary>
     /// Whether more operators must approve. If so, nothing has moved and <see cref="Moves"/> is the plan. An approval is valid for one
-    /// hour, and only while the plan has the same elections, terms and policies.
+    /// hour, and only for the <see cref="Plan"/> that its operator approved.
     /// </summary>
     public bool IsAwaitingApproval => ApprovedBy.Count < ApprovalsNeeded;
+
+    /// <summary>
+    /// The digest of what an approval covers: each single election and partition with its term, policy and successor, and the
+    /// <see cref="Groups"/>. Null if nothing is being approved, or if the report comes from a member of an earlier release.
+    /// </summary>
+    public string? Plan { get; init; }
+
+    /// <summary>The election groups that an approval covers as a whole, whichever keys they have when the plan is performed.</summary>
+    public IReadOnlyList<PlannedGroup> Groups { get; init => field = value ?? []; } = [];
+
+    /// <summary>While more operators must approve, the approvals of other operators that do not count for this plan.</summary>
+    public IReadOnlyList<LapsedApproval> LapsedApprovals { get; init => field = value ?? []; } = [];
 
     /// <summary>Whether this was a dry run, which changes nothing.</summary>
     public bool IsDryRun { get; init; }

@@ -16,11 +16,22 @@ public sealed record BalanceRequest(OperatorNote By)
     /// </summary>
     public bool Approve { get; init; }
 
+    /// <summary>
+    /// With <see cref="Approve"/>, the <see cref="BalanceReport.Plan"/> of the dry run that the operator reviewed. If the plan has changed,
+    /// nothing is approved, and every move has the outcome <see cref="OperatorOutcome.Stale"/>. Default: null, for the current plan.
+    /// </summary>
+    public string? ExpectedPlan { get; init; }
+
+    /// <summary>Whether to also move leaders that an operator chose, for example with a handover. Default: false.</summary>
+    public bool IncludeChosen { get; init; }
+
     /// <summary>Whether to return all planned handovers without performing or approving them.</summary>
     public bool DryRun { get; init; }
 
     /// <summary>Returns the names of the elections that may move, or null for all.</summary>
-    internal IReadOnlySet<string>? Resolve(ClusterStatus status) => Selector is null
+    internal IReadOnlySet<string>? Resolve(ClusterStatus status, CancellationToken cancellationToken) => Selector is null
         ? Elections
-        : Selector.Select(status).Select(election => election.Name).Where(name => Elections?.Contains(name) != false).ToHashSet();
+        : Selector.Select(status, cancellationToken).Select(election => election.Name)
+            .Where(name => Elections?.Contains(name) != false)
+            .ToHashSet();
 }

@@ -4,6 +4,7 @@ namespace Failover.Operations;
 /// <param name="Key">The command's idempotency key.</param>
 /// <param name="Outcome">
 /// The outcome. <see cref="OperatorOutcome.Done"/> means that the member is drained, unless <see cref="Handovers"/> is awaiting approval.
+/// A drain that approves its handovers is done only if it has left no election without a leader.
 /// </param>
 /// <param name="Message">What the command did, or why it failed, as a sentence without a final period.</param>
 public sealed record DrainResult(string Key, OperatorOutcome Outcome, string Message)

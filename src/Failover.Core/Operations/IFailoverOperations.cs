@@ -144,9 +144,10 @@ public interface IFailoverOperations
     /// <exception cref="ArgumentException">The request approves, but its note is invalid or not an operator's.</exception>
     /// <exception cref="FailoverException">No coordinator responded in time.</exception>
     Task<BalanceReport> BalanceAsync(BalanceRequest request, CancellationToken cancellationToken) =>
-        (request ?? throw new ArgumentNullException(nameof(request))).Approve
-            ? Task.FromException<BalanceReport>(new NotSupportedException("This implementation does not support approving handovers."))
-            : BalanceAsync(request.By, request.Resolve(Status), request.DryRun, cancellationToken);
+        (request ?? throw new ArgumentNullException(nameof(request))).Approve || request.IncludeChosen
+            ? Task.FromException<BalanceReport>(
+                new NotSupportedException("This implementation does not support approving handovers or moving chosen leaders."))
+            : BalanceAsync(request.By, request.Resolve(Status, cancellationToken), request.DryRun, cancellationToken);
 
     /// <summary>Returns the coordinator's explanation of an election's state, or null if the election does not exist.</summary>
     /// <param name="election">The name of the election.</param>

@@ -191,6 +191,13 @@ public abstract record OperatorCommand(OperatorNote By)
     /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record DrainMember(string Member, OperatorNote By) : OperatorCommand(By)
     {
+        /// <summary>
+        /// For a drain that approves its handovers, the <see cref="BalanceReport.Plan"/> of the dry run that the operator reviewed. If the
+        /// plan has changed, the outcome is <see cref="OperatorOutcome.Stale"/>. Default: null, for the current plan.
+        /// </summary>
+        [JsonIgnore]
+        public string? ExpectedPlan { get; init; }
+
         internal override string VerbName => "drain";
 
         private protected override (string Field, string Message)? CheckFields() =>

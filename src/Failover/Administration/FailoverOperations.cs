@@ -3,6 +3,7 @@ using Failover.Audit;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
+using Failover.Elections;
 using Failover.Leaderships;
 using Failover.Leases;
 using Failover.Membership;
@@ -35,9 +36,7 @@ internal sealed class FailoverOperations(
 
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
-    public ClusterStatus Status => ClusterStatusMapping.Of(
-        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections)
-        .WithMissingLinks(feed.FindMissingLinks());
+    public ClusterStatus Status => StatusOf(feed.State).WithMissingLinks(feed.FindMissingLinks());
 
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 
@@ -165,10 +164,14 @@ internal sealed class FailoverOperations(
         OperatorCommand.DrainMember command, bool approve, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(command);
-        return approve
-            ? await new ApprovedDrain(this, feed, CreateHandovers(), command with { By = WithReasonOnOneLine(command.By) }, timeProvider)
-                .RunAsync(cancellationToken).ConfigureAwait(false)
-            : DrainResult.Of(await ExecuteAsync(command, cancellationToken).ConfigureAwait(false));
+        if (!approve)
+        {
+            return DrainResult.Of(await ExecuteAsync(command, cancellationToken).ConfigureAwait(false));
+        }
+
+        command = command with { By = WithReasonOnOneLine(command.By) };
+        return await new ApprovedDrain(this, feed, command, settings.OperationTimeout, timeProvider).RunAsync(cancellationToken)
+            .ConfigureAwait(false);
     }
 
     public async Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default)
@@ -185,17 +188,30 @@ internal sealed class FailoverOperations(
         OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(by);
-        var balance = new Balance(this, feed, by, elections, timeProvider);
-        return dryRun ? balance.DryRunAsync(cancellationToken) : balance.RunAsync(cancellationToken);
+        return BalanceAsync(new BalanceRequest(by) { Elections = elections, DryRun = dryRun }, cancellationToken);
     }
 
     public Task<BalanceReport> BalanceAsync(BalanceRequest request, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(request);
-        var (by, elections) = (WithReasonOnOneLine(request.By), request.Resolve(Status));
-        return !request.Approve ? BalanceAsync(by, elections, request.DryRun, cancellationToken)
-            : ApprovedHandovers.WhyNotApprover(by) is { } problem ? throw new ArgumentException(problem, nameof(request))
-            : new Balance(this, feed, by, elections, timeProvider).ApproveAsync(CreateHandovers(), request.DryRun, cancellationToken);
+
+        // The selection and the plan use the same state, or a new key would make a selected group look partly selected.
+        var (state, by) = (feed.State, WithReasonOnOneLine(request.By));
+        var scope = new PlanScope
+        {
+            Elections = request.Resolve(StatusOf(state), cancellationToken),
+            Approves = request.Approve,
+            IncludesChosen = request.IncludeChosen,
+        };
+        var balance = new Balance(this, feed, scope, by, timeProvider);
+        if (!request.Approve)
+        {
+            return request.DryRun ? balance.DryRunAsync(state, cancellationToken) : balance.RunAsync(state, cancellationToken);
+        }
+
+        return PlanApprovals.WhyNotApprover(by) is { } problem
+            ? throw new ArgumentException(problem, nameof(request))
+            : balance.ApproveAsync(state, request, settings.OperationTimeout, cancellationToken);
     }
 
     public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
@@ -261,7 +277,8 @@ internal sealed class FailoverOperations(
     private static OperatorNote WithReasonOnOneLine(OperatorNote by) =>
         by.Reason is { } reason ? by with { Reason = PlainText.OneLine(reason) } : by;
 
-    private ApprovedHandovers CreateHandovers() => new(this, feed, settings.OperationTimeout, timeProvider);
+    private ClusterStatus StatusOf(ClusterState state) => ClusterStatusMapping.Of(
+        state, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections);
 
     private (string Field, string Message)? FindProblem(OperatorCommand command)
     {

@@ -15,7 +15,7 @@ internal sealed class ClusterEventReporter(
 
     private readonly LeaderChangeReporter _leaders = new(context, isOwn, logger, leaderLogger);
     private readonly PolicyReporter _policies = new(context.Settings.Session, context.Settings.Coordinator.Members, logger);
-    private readonly RequestReporter _requests = new(logger);
+    private readonly RequestReporter _requests = new(context, logger);
     private bool _hasChanges;
 
     /// <summary>Reports an applied entry. Only a new one counts in the metrics; a replayed one does not.</summary>
@@ -46,6 +46,7 @@ internal sealed class ClusterEventReporter(
     /// <summary>Logs the reported changes, or waits for more. Called after the application is notified, so as not to delay it.</summary>
     public void Complete(ClusterState state)
     {
+        _requests.Complete();
         if (_hasChanges)
         {
             _hasChanges = false;

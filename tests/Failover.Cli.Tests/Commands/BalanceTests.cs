@@ -51,6 +51,58 @@ public sealed class BalanceTests
     }
 
     [Fact]
+    public async Task A_confirmed_approval_is_bound_to_the_plan_that_was_shown()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var plan = Awaited() with
+        {
+            Plan = "0123.4567",
+            Groups = [new PlannedGroup("tenant", PromotionPolicy.Automatic, ["n2", "n3"])],
+            LapsedApprovals = [new LapsedApproval("alice", "the successors have changed")],
+        };
+        member.Always(Route, Reply.Json(plan, FailoverJson.Default.BalanceReport));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(0, await tool.RunAsync("balance", "--approve"));
+
+        Assert.Contains("\"expectedPlan\":\"0123.4567\"", member.Acts[^1].Body, StringComparison.Ordinal);
+        Assert.Contains("all keys of tenant, including new ones. They may go to n2, n3.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("The approval of alice has lapsed, because the successors have changed.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("earlier release", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_server_of_an_earlier_release_gets_no_plan_and_the_operator_is_advised_to_use_one_server()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always(Route, Reply.Json(Awaited(), FailoverJson.Default.BalanceReport));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(0, await tool.RunAsync("balance", "--approve"));
+
+        Assert.Equal("""{"approve":true}""", member.Acts[^1].Body);
+        Assert.Contains("This server runs an earlier release", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(BalanceExclusionKind.ChosenByOperator, "Apart from the skipped elections", "--include-chosen", "--approve")]
+    [InlineData(BalanceExclusionKind.RequiresApproval, "because 1 election cannot get", "--approve", "--include-chosen")]
+    public async Task The_hint_names_the_option_that_moves_the_skipped_elections(
+        BalanceExclusionKind kind, string why, string option, string other)
+    {
+        await using var member = await FakeMember.StartAsync();
+        var report = new BalanceReport { Moves = [], LeftOut = [new BalanceExclusion("a reason", ["billing"]) { Kind = kind }] };
+        member.Always(Route, Reply.Json(report, FailoverJson.Default.BalanceReport));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("balance", "--yes"));
+
+        Assert.Contains(why, tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains($"failover balance {option}", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(other, tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task There_is_no_prompt_without_moves()
     {
         await using var member = await FakeMember.StartAsync();
@@ -59,7 +111,8 @@ public sealed class BalanceTests
 
         Assert.Equal(0, await tool.RunAsync("balance"));
 
-        Assert.Contains("as balanced as possible", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("[y/N]", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("1 election cannot get another leader", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,6 +129,9 @@ public sealed class BalanceTests
         Assert.Equal(("a", "it was paused"), (report.GetProperty("moves")[0].GetProperty("election").GetString(), report.GetProperty("moves")[0].GetProperty("problem").GetString()));
         Assert.Contains("6 handovers did not complete", tool.Error.Text, StringComparison.Ordinal);
     }
+
+    private static BalanceReport Awaited() =>
+        new() { Moves = [Move("a", outcome: null)], LeftOut = [], ApprovalsNeeded = 2, ApprovedBy = ["bob"] };
 
     private static BalanceMove Move(string election, OperatorOutcome? outcome = OperatorOutcome.Done) =>
         new(election, 7, "n1", "n3") { Outcome = outcome, Problem = outcome is null or OperatorOutcome.Done ? null : "it was paused" };

@@ -23,7 +23,7 @@ public sealed class NonVoterCommandTests
             new OperatorCommand.ReplaceMember("b", "x", by),
             new OperatorCommand.MoveMember("b", "host:1", by),
             new OperatorCommand.DrainMember("a", by),
-            new OperatorCommand.NoteRefusal("drain", null, null, Failover.Audit.OperatorDecisions.PlanApproval, by),
+            new OperatorCommand.NoteRefusal("drain", null, null, Failover.Shared.PlanTexts.ApprovalPrefix, by),
             new OperatorCommand.PauseElection("e", null, by),
             new OperatorCommand.PromoteMember("e", 1, "b", true, by),
             new OperatorCommand.DeposeLeader("e", 1, by),

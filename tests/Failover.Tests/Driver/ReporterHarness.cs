@@ -48,7 +48,7 @@ internal sealed class ReporterHarness : IDisposable
 
     public void Apply(ElectionTable elections, params ClusterEvent[] events)
     {
-        State = State with { Elections = elections };
+        Context.Feed.State = State = State with { Elections = elections };
         _reporter.Report(State, events, isNew: true, IsCoordinator);
         _reporter.Complete(State);
     }

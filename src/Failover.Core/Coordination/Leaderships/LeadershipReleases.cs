@@ -144,7 +144,7 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
         var drained = context.State.Members[leader.Member].Drained;
         var mayRelease = election.Pause is null && !(election.IsForced && WasDrainedBefore(election, leader));
         return drained is not null && mayRelease && Ranking.Of(context.State, election, candidates).Eligible.Count > 0
-            ? (VacancyCause.HandedOver, $"{leader.Member} is drained by {drained.Actor}")
+            ? (VacancyCause.HandedOver, PlanTexts.DrainRelease(leader.Member, drained.Actor))
             : null;
     }
 

@@ -1,5 +1,5 @@
-using Failover.Audit;
 using Failover.Elections;
+using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
@@ -24,7 +24,7 @@ internal static class NonVoterRules
 
     /// <summary>A note that holds an approval is a decision, because a voter later acts on it.</summary>
     private static bool OnlyRecordsRejection(OperatorCommand command) =>
-        command is OperatorCommand.NoteRefusal note && !note.Message.StartsWith(OperatorDecisions.PlanApproval, StringComparison.Ordinal);
+        command is OperatorCommand.NoteRefusal note && !PlanTexts.IsDecision(note.Message);
 
     private static bool HandsOverOwnLeadership(ClusterState state, string sender, OperatorCommand command) =>
         command is OperatorCommand.HandOverLeadership { By.IsOperator: false } handOver

@@ -80,10 +80,10 @@ export class Audit {
   }
 }
 
-const row = ({ record, action, explanation }) => h('tr', { 'data-key': String(record.number), 'data-verb': record.verb },
+const row = ({ record, action, explanation, isRejection }) => h('tr', { 'data-key': String(record.number), 'data-verb': record.verb },
   h('td', { class: 'figures old' }, String(record.number)),
   h('td', null, h('time', { datetime: record.at, title: record.at }, timeOf(record.at))),
-  h('td', null, h('span', { class: `verb${record.refused ? ' bad' : ''}` }, bdi(action))),
+  h('td', null, h('span', { class: `verb${isRejection ? ' bad' : ''}` }, bdi(action))),
   h('td', null, about(record)),
   h('td', null, joined([
     record.actor ? h('strong', null, bdi(record.actor)) : null,

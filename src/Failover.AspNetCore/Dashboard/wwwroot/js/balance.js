@@ -19,16 +19,19 @@ export async function balance(path, body) {
 
   const all = [...moves.values()];
   const skipped = report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`).join('');
+  const groups = report.groups.map(({ group, successors }) => ` Any key of ${group} may go to ${successors.join(', ')}.`).join('');
+  const lapsed = report.lapsedApprovals.map(({ actor, reason }) => ` The approval of ${actor} has lapsed, because ${reason}.`).join('');
   if (all.length === 0) {
-    return { message: `No handover would improve the balance.${skipped}` };
+    const isHeld = report.leftOut.some(({ kind }) => kind === 'RequiresApproval');
+    return { plan: report.plan, message: `No handover ${isHeld ? 'that needs no approval ' : ''}would improve the balance.${skipped}` };
   }
   if (report.isAwaitingApproval) {
     const others = count(report.approvalsNeeded - report.approvedBy.length, 'more operator');
-    return { ...report, message: `${count(all.length, 'handover')} will start after approval by ${others}.${skipped}` };
+    return { ...report, message: `${count(all.length, 'handover')} will start after approval by ${others}.${groups}${lapsed}${skipped}` };
   }
   if (report.isDryRun) {
     const targets = [...new Set(all.map(move => move.to))].sort().map(member => `${all.filter(move => move.to === member).length} to ${member}`);
-    return { message: `${count(all.length, 'election')} would be handed over: ${targets.join(', ')}.${skipped}` };
+    return { plan: report.plan, message: `${count(all.length, 'election')} would be handed over: ${targets.join(', ')}.${groups}${skipped}` };
   }
   const failed = all.filter(move => !isDone(move));
   const summary = `${count(all.length - failed.length, 'election')} handed over.`;

@@ -42,8 +42,9 @@ async function showPreview(verb, subject, form, preview) {
   const confirm = form.querySelector('[value=go]');
   const turn = preview.turn = (preview.turn ?? 0) + 1;
   confirm.disabled = true;
-  const { message } = await execute(verb, subject, body).catch(error => error);
+  const { message, plan } = await execute(verb, subject, body).catch(error => error);
   if (turn === preview.turn) {
+    form.reviewedPlan = plan;
     update(preview, bdi(sentence(message)));
     confirm.disabled = false;
   }
@@ -78,8 +79,11 @@ async function send({ verb, subject, released }, form, answer, button) {
   answer.className = 'answer';
   answer.textContent = isTrial ? 'Checking …' : 'Sending …';
   try {
-    const result = await execute(verb, subject, body);
+    // An approval applies only to the plan that the last dry run showed.
+    const isReviewed = body.approve && !isTrial && form.reviewedPlan;
+    const result = await execute(verb, subject, isReviewed ? { ...body, expectedPlan: form.reviewedPlan } : body);
     if (isTrial) {
+      form.reviewedPlan = (result.handovers ?? result).plan;
       answer.textContent = `Nothing was changed. ${sentence(result.message)}`;
     } else {
       if (isShown()) {

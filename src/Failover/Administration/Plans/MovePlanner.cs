@@ -13,6 +13,12 @@ namespace Failover.Administration;
 /// <param name="time">The clock.</param>
 internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>>> explain, string? drained, TimeProvider time)
 {
+    /// <summary>Lateness concerns a member, so the first few elections show it without querying thousands again and again.</summary>
+    private const int FirstQueries = 64;
+
+    /// <summary>The members that stayed late, which are not awaited a second time.</summary>
+    private readonly HashSet<string> _absent = [];
+
     /// <summary>Returns the moves to the most even distribution. At least the first ones are confirmed with the coordinator.</summary>
     /// <param name="state">The state to plan on.</param>
     /// <param name="leaving">The elections that must leave their leader if another member can lead them.</param>
@@ -43,11 +49,10 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
             }
 
             // Each pass plans all elections, so the queries double to keep the passes few.
-            var count = Math.Max(first, confirmed.Count);
+            var count = confirmed.Count == 0 ? FirstQueries : Math.Max(first, confirmed.Count);
             string[] unknown = [.. moves.Select(move => move.Election).Where(name => !confirmed.Contains(name)).Take(count)];
             confirmed.UnionWith(unknown);
-            var explanations = (await LateCandidates.ExplainAsync(explain, unknown, drained, time, cancellationToken).ConfigureAwait(false))
-                .ToDictionary(explanation => explanation.Election);
+            var explanations = await ExplainAsync(unknown, cancellationToken).ConfigureAwait(false);
             foreach (var name in unknown)
             {
                 var candidates = explanations.GetValueOrDefault(name)?.Candidates ?? [];
@@ -69,6 +74,19 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
     /// <summary>The candidates other than the leader that the replicated state allows to lead.</summary>
     public static IEnumerable<string> FindSuccessors(ClusterState state, ElectionState election) =>
         election.Candidates.Keys.Where(member => member != election.Leader?.Member && Eligibility.Check(state, election, member) is null);
+
+    private async Task<Dictionary<string, Explanation>> ExplainAsync(string[] elections, CancellationToken cancellationToken)
+    {
+        var explanations = await LateCandidates.ExplainAsync(QueryAsync, elections, drained, time, cancellationToken).ConfigureAwait(false);
+        _absent.UnionWith(explanations.SelectMany(one => one.Candidates).Where(LateCandidates.IsLate).Select(late => late.Member));
+        return explanations.ToDictionary(explanation => explanation.Election);
+
+        async Task<IReadOnlyList<Explanation>> QueryAsync(string[] names) =>
+            [.. (await explain(names).ConfigureAwait(false)).Select(WithoutAbsent)];
+
+        Explanation WithoutAbsent(Explanation explanation) =>
+            explanation with { Candidates = [.. explanation.Candidates.Where(candidate => !_absent.Contains(candidate.Member))] };
+    }
 
     /// <summary>
     /// Returns the reachable holders with the highest priority. If their positions differ, position takes precedence over balance: the

@@ -1,0 +1,63 @@
+using System.Globalization;
+
+namespace Failover.Shared;
+
+/// <summary>
+/// The end of a stored text that ties it to an approved drain or balance, such as <c>(drain of n1, plan 5d0c…)</c>. Members of different
+/// releases read it, so its form must not change.
+/// </summary>
+/// <param name="Subject">The command: <see cref="Balance"/> or <see cref="DrainOf"/>.</param>
+/// <param name="Digest">The digest of the plan that the operator approved.</param>
+/// <param name="ApprovedAt">When the operator approved it; null in the record of the approval itself.</param>
+internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? ApprovedAt = null)
+{
+    public const string Balance = "balance";
+
+    private const string Start = " (";
+    private const string Drain = "drain of ";
+    private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+
+    public static string DrainOf(string member) => Drain + member;
+
+    /// <summary>Returns the mark at the end of a text, or null.</summary>
+    public static PlanMark? Find(string? text)
+    {
+        var start = text?.LastIndexOf(Start, StringComparison.Ordinal) ?? -1;
+        if (start < 0 || !text!.EndsWith(')'))
+        {
+            return null;
+        }
+
+        var parts = text[(start + Start.Length)..^1].Split([", plan ", ", approved "], StringSplitOptions.None);
+        if (parts[0] != Balance && !parts[0].StartsWith(Drain, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return parts switch
+        {
+            [var subject, var digest] => new PlanMark(subject, digest),
+            [var subject, var digest, var time] when TryParseTime(time, out var at) => new PlanMark(subject, digest, at),
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns the part of a text before its mark, if it has one.</summary>
+    public static string RemoveFrom(string text) => Find(text) is null ? text : text[..text.LastIndexOf(Start, StringComparison.Ordinal)];
+
+    /// <summary>Appends the mark to a reason, which is shortened if necessary.</summary>
+    public string AppendToReason(string reason)
+    {
+        var mark = AppendTo("");
+        return PlainText.Shorten(reason, CommandLimits.Reason - mark.Length) + mark;
+    }
+
+    public string AppendTo(string text)
+    {
+        var approved = ApprovedAt is { } at ? $", approved {at.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}" : "";
+        return $"{text}{Start}{Subject}, plan {Digest}{approved})";
+    }
+
+    private static bool TryParseTime(string text, out DateTimeOffset at) =>
+        DateTimeOffset.TryParseExact(text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out at);
+}
