@@ -5,7 +5,7 @@ using System.Globalization;
 namespace Failover.IntegrationTests.Randomized;
 
 /// <summary>The fault schedule, member logs and findings of one scenario. Thread-safe.</summary>
-internal sealed class Journal(int seed)
+internal sealed class Journal(int seed, string test)
 {
     private readonly long _started = Stopwatch.GetTimestamp();
     private readonly ConcurrentQueue<string> _schedule = new();
@@ -14,12 +14,12 @@ internal sealed class Journal(int seed)
 
     public int Seed => seed;
 
-    /// <summary>The names of the operator procedures that have run.</summary>
-    public ConcurrentQueue<string> Procedures { get; } = new();
+    /// <summary>Coverage marks: the names of the procedures and situations that the scenario has reached.</summary>
+    public ConcurrentQueue<string> Marks { get; } = new();
 
     public bool HasFindings => !_findings.IsEmpty;
 
-    private string LogPath => Path.Combine(AppContext.BaseDirectory, "TestResults", $"random-seed-{seed}.log");
+    private string LogPath => Path.Combine(AppContext.BaseDirectory, "TestResults", $"{test}-seed-{seed}.log");
 
     /// <summary>Records a step of the schedule.</summary>
     public void Step(string text)

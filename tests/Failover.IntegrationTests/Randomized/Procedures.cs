@@ -41,7 +41,7 @@ internal sealed class Procedures(RandomCluster cluster, FaultInjector faults, Ra
         // Consecutive seeds and rounds take the procedures in turn, so that a short run covers all of them.
         var (name, run) = procedures[(uint)(journal.Seed + (4 * _runs++)) % procedures.Length];
         await run();
-        journal.Procedures.Enqueue(name);
+        journal.Marks.Enqueue(name);
     }
 
     private async Task ReplaceDiskAsync(string voter)

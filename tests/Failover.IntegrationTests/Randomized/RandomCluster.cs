@@ -18,10 +18,19 @@ internal sealed class RandomCluster : IAsyncDisposable
     private readonly Dictionary<string, IPEndPoint> _moved = [];
     private int _commands;
 
-    public RandomCluster(int initialVoters, Journal journal, SafetyChecker safety)
+    /// <summary>Creates the cluster. <paramref name="register"/> adds an application to each member that starts.</summary>
+    public RandomCluster(
+        int initialVoters, Journal journal, SafetyChecker safety, Action<MemberInstance, IFailoverBuilder>? register = null)
     {
         (_journal, _safety) = (journal, safety);
-        _cluster = new TestCluster(initialVoters, failover => _instances[^1].Configure(failover), Configure);
+        _cluster = new TestCluster(
+            initialVoters,
+            failover =>
+            {
+                _instances[^1].Configure(failover);
+                register?.Invoke(_instances[^1], failover);
+            },
+            Configure);
         _bootstrapping = [.. _cluster.Names];
     }
 

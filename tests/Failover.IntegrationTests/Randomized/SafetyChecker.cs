@@ -11,6 +11,9 @@ internal sealed class SafetyChecker(Journal journal)
     private readonly Dictionary<string, History> _histories = [];
     private string? _installation;
 
+    /// <summary>Members' states are compared at every index that is a multiple of this, because encoding a large state is slow.</summary>
+    public int ComparisonInterval { get; init; } = 1;
+
     /// <summary>All members have converged on this state, so later recoveries belong to its installation.</summary>
     public void OnConverged(AppliedState state)
     {
@@ -46,7 +49,7 @@ internal sealed class SafetyChecker(Journal journal)
             }
         }
 
-        if (first != state && first.Json != state.Json)
+        if (first != state && state.Index % ComparisonInterval == 0 && first.Json != state.Json)
         {
             journal.Log($"expected {first.Json}\nactual {state.Json}");
             journal.Report("committed state agrees", $"{member} has a different state at entry {state.Index}; the log file shows both");

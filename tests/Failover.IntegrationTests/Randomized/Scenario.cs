@@ -9,27 +9,9 @@ internal static class Scenario
     /// <summary>Five sizes and nine procedures, both taken in turn: 45 consecutive seeds cover every combination.</summary>
     private static readonly int[] InitialVoters = [3, 1, 3, 5, 1];
 
-    /// <summary>Turns a start, stop or command that hangs into a finding.</summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
-
-    public static async Task<Journal> RunAsync(int seed)
+    public static async Task RunAsync(Journal journal)
     {
-        var journal = new Journal(seed);
-        try
-        {
-            await RunAsync(new Random(seed), journal).WaitAsync(Timeout, TimeProvider.System);
-        }
-        catch (Exception error)
-        {
-            journal.Report("nothing hangs or throws", error.ToString());
-        }
-
-        await journal.CloseAsync();
-        return journal;
-    }
-
-    private static async Task RunAsync(Random random, Journal journal)
-    {
+        var random = new Random(journal.Seed);
         var initialVoters = InitialVoters[(uint)journal.Seed % InitialVoters.Length];
         journal.Step($"bootstrap with {initialVoters} voters");
         var safety = new SafetyChecker(journal);
