@@ -1,0 +1,119 @@
+using Failover.Audit;
+using Failover.IntegrationTests.Promises.Checks;
+using Failover.IntegrationTests.Randomized;
+
+namespace Failover.IntegrationTests.Promises;
+
+/// <summary>Polls the members' public status, and records the vacancies and the whole audit trail. Thread-safe.</summary>
+internal sealed class Observer : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock _lock = new();
+    private readonly Application _application;
+    private readonly List<AuditRecord> _audit = [];
+    private readonly PeriodicTimer _timer = new(Interval);
+    private readonly Task _polling;
+
+    /// <summary>The vacancies, by their identity without measurements.</summary>
+    private readonly Dictionary<Vacancy, Vacancy> _vacancies = [];
+
+    /// <summary>How long the current sender of notifications has been able to observe each open vacancy.</summary>
+    private Dictionary<Vacancy, TimeSpan> _open = [];
+    private Replica? _coordinator;
+
+    public Observer(Application application, Journal journal)
+    {
+        _application = application;
+        _polling = PollAsync(journal);
+    }
+
+    public IReadOnlyList<Vacancy> ReadVacancies()
+    {
+        lock (_lock)
+        {
+            return [.. _vacancies.Select(known => known.Value with { IsOpen = _open.ContainsKey(known.Key) })];
+        }
+    }
+
+    /// <summary>Includes everything that any member has applied by now.</summary>
+    public AuditLedger ReadLedger()
+    {
+        lock (_lock)
+        {
+            ReadAudit();
+            return new AuditLedger(_audit);
+        }
+    }
+
+    /// <summary>Updates the vacancies, and adds the elapsed time to the open ones.</summary>
+    public void Observe(TimeSpan elapsed)
+    {
+        lock (_lock)
+        {
+            ReadAudit();
+            var now = TimeProvider.System.GetUtcNow();
+            var connected = _application.Connected.ToArray();
+            var coordinator = connected.FirstOrDefault(replica => replica.Operations.Status.Coordinator == replica.Member.Name);
+            var earlier = coordinator == _coordinator ? _open : [];
+            var found = connected.Length == 0 && _application.Replicas.Any(replica => replica.Member.IsRunning)
+                ? [earlier.Keys.FirstOrDefault(vacancy => vacancy.Election is null) ?? new Vacancy(null, now)]
+                : FindVacancies(coordinator?.Operations.Status.Elections ?? []);
+            _coordinator = coordinator;
+            _open = found.ToDictionary(vacancy => vacancy, vacancy => earlier.GetValueOrDefault(vacancy) + elapsed);
+            foreach (var (vacancy, observed) in _open)
+            {
+                var longest = _vacancies.GetValueOrDefault(vacancy, vacancy).Observed;
+                _vacancies[vacancy] = vacancy with { Observed = observed > longest ? observed : longest, LastSeen = now };
+            }
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _timer.Dispose();
+        await _polling;
+    }
+
+    private static IEnumerable<Vacancy> FindVacancies(IEnumerable<ElectionStatus> elections)
+    {
+        foreach (var election in elections.Where(election => election.Leader is null))
+        {
+            yield return new Vacancy(election.Name, election.Since);
+            if (election.Request is { } request)
+            {
+                yield return new Vacancy(election.Name, request.OpenedAt, request.Number);
+            }
+        }
+    }
+
+    /// <summary>Counts ticks instead of reading a clock, because the members could not send anything during a stall either.</summary>
+    private async Task PollAsync(Journal journal)
+    {
+        try
+        {
+            while (await _timer.WaitForNextTickAsync())
+            {
+                Observe(Interval);
+            }
+        }
+        catch (Exception error)
+        {
+            journal.Report("the status and the audit trail can be read", error.ToString());
+        }
+    }
+
+    private void ReadAudit()
+    {
+        // A process that has ended may be the only one that has applied the latest records.
+        foreach (var record in _application.Replicas.SelectMany(replica => replica.Operations.ReadAudit(_audit.Count, 1000)))
+        {
+            if (record.Number != _audit.Count + 1)
+            {
+                throw new InvalidOperationException($"Audit record {record.Number} follows record {_audit.Count}.");
+            }
+
+            _audit.Add(record);
+        }
+    }
+}
