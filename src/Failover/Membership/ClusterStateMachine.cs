@@ -39,11 +39,12 @@ internal sealed class ClusterStateMachine : IReplicatedStateMachine
         Applied?.Invoke(result.State, result.Events);
     }
 
-    public ReadOnlyMemory<byte> CreateSnapshot()
+    public ReadOnlyMemory<byte> CreateSnapshot() => Encode(_state);
+
+    public Func<ReadOnlyMemory<byte>> CaptureSnapshot()
     {
-        var snapshot = CoreCodec.Encode(_state);
-        SnapshotTaken?.Invoke(snapshot.Length);
-        return snapshot;
+        var state = _state;
+        return () => Encode(state);
     }
 
     public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
@@ -51,6 +52,13 @@ internal sealed class ClusterStateMachine : IReplicatedStateMachine
         Set(CoreCodec.DecodeState(snapshot.Span));
         Recent?.Restored(_state, position.RaftTerm);
         Applied?.Invoke(_state, null);
+    }
+
+    private ReadOnlyMemory<byte> Encode(ClusterState state)
+    {
+        var snapshot = CoreCodec.Encode(state);
+        SnapshotTaken?.Invoke(snapshot.Length);
+        return snapshot;
     }
 
     private void Set(ClusterState state)

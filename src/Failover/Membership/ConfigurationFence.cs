@@ -22,6 +22,8 @@ internal sealed class ConfigurationFence(ClusterStateMachine machine, ActiveConf
 
     public ReadOnlyMemory<byte> CreateSnapshot() => machine.CreateSnapshot();
 
+    public Func<ReadOnlyMemory<byte>> CaptureSnapshot() => machine.CaptureSnapshot();
+
     public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
     {
         if (configuration.AppliesEntries)

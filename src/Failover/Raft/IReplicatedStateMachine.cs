@@ -14,6 +14,13 @@ internal interface IReplicatedStateMachine
     /// <summary>Returns the whole state after the last applied entry. May be called while no entry is being applied.</summary>
     ReadOnlyMemory<byte> CreateSnapshot();
 
+    /// <summary>Like <see cref="CreateSnapshot"/>, but the state may be encoded later, while further entries are applied.</summary>
+    Func<ReadOnlyMemory<byte>> CaptureSnapshot()
+    {
+        var snapshot = CreateSnapshot();
+        return () => snapshot;
+    }
+
     /// <summary>
     /// Replaces the state, at startup or with a coordinator's snapshot. Throws <see cref="InvalidDataException"/> if the snapshot is
     /// unreadable.

@@ -32,6 +32,20 @@ public sealed class ConfigurationFenceTests
     }
 
     [Fact]
+    public void A_captured_state_is_encoded_later_and_lacks_later_entries()
+    {
+        var fence = new ConfigurationFence(_machine, _first, _ended.Add);
+        var encodings = 0;
+        _machine.SnapshotTaken += _ => encodings++;
+
+        var encode = fence.CaptureSnapshot();
+        Assert.Equal(0, encodings);
+        fence.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
+
+        Assert.Equal(0, CoreCodec.DecodeState(encode().Span).Index);
+    }
+
+    [Fact]
     public void The_next_log_begins_at_the_index_of_the_state_even_if_a_snapshot_claims_a_later_one()
     {
         var sender = new ClusterStateMachine();

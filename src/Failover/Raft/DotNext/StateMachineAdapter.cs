@@ -155,16 +155,18 @@ internal sealed class StateMachineAdapter(
     {
         if (_saving.IsCompleted && !_isClosed && !machine.IsOver)
         {
-            var (position, state) = (_applied, machine.CreateSnapshot());
-            _saving = DiskThreads.RunAsync(() => Save(position, state));
-            (_snapshotRequestedAt, _bytesSinceSnapshot, _snapshotBytes) = (position.Index, 0, state.Length);
+            // A large state takes a good part of a lease to encode, and no renewal is confirmed while an entry is being applied.
+            var (position, encode) = (_applied, machine.CaptureSnapshot());
+            _saving = DiskThreads.RunAsync(() => Save(position, encode));
+            (_snapshotRequestedAt, _bytesSinceSnapshot) = (position.Index, 0);
         }
     }
 
-    private void Save(LogPosition position, ReadOnlyMemory<byte> state)
+    private void Save(LogPosition position, Func<ReadOnlyMemory<byte>> encode)
     {
         try
         {
+            var state = encode();
             Failpoints.Reach(Failpoint.SnapshotTaken);
             var saved = store.Save(position, SnapshotFormat.Encode(position, state.Span));
             Failpoints.Reach(Failpoint.SnapshotSaved);
@@ -174,7 +176,7 @@ internal sealed class StateMachineAdapter(
             {
                 if (_snapshot is not { } current || current.Index <= position.Index)
                 {
-                    _snapshot = new StoredSnapshot(saved);
+                    (_snapshot, _snapshotBytes) = (new StoredSnapshot(saved), state.Length);
                 }
             }
         }
