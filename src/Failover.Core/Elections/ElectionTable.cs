@@ -63,10 +63,8 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
             if (later.Before is null)
             {
-                // The journals have no common ancestor, so compare every election.
-                var differing = Values.ToHashSet<ElectionState>(ReferenceEqualityComparer.Instance);
-                differing.SymmetricExceptWith(other.Values);
-                return [.. differing.Select(election => election.Name)];
+                // The journals have no common ancestor.
+                return CompareAll(other);
             }
 
             names.Add(later.Election);
@@ -82,6 +80,38 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
     public IEnumerator<KeyValuePair<string, ElectionState>> GetEnumerator() => _elections.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    /// <summary>Walks both sorted tables at once. Every reader does this after the same entry, so it must not take long.</summary>
+    private HashSet<string> CompareAll(ElectionTable other)
+    {
+        HashSet<string> names = [];
+        using var others = other.Values.GetEnumerator();
+        var hasOther = others.MoveNext();
+        foreach (var (name, election) in _elections)
+        {
+            while (hasOther && string.CompareOrdinal(others.Current.Name, name) < 0)
+            {
+                names.Add(others.Current.Name);
+                hasOther = others.MoveNext();
+            }
+
+            if (hasOther && ReferenceEquals(others.Current, election))
+            {
+                hasOther = others.MoveNext();
+            }
+            else
+            {
+                names.Add(name);
+            }
+        }
+
+        for (; hasOther; hasOther = others.MoveNext())
+        {
+            names.Add(others.Current.Name);
+        }
+
+        return names;
+    }
 
     /// <summary>A journal entry. Tables share the entries up to their common ancestor. The first entry names no election.</summary>
     private sealed class Change(string election, Change? before)

@@ -27,12 +27,12 @@ internal sealed class LeadershipSpread
     /// </summary>
     private readonly Stack<int>[,,] _movable;
 
-    private LeadershipSpread(IReadOnlyList<LeadershipPlacement> placements)
+    private LeadershipSpread(IReadOnlyList<LeadershipPlacement> placements, IReadOnlyDictionary<string, int>? otherLoads)
     {
         _placements = placements;
         _members = [.. placements.SelectMany(item => item.Holders.Append(item.Leader)).Distinct().Order(StringComparer.Ordinal)];
         var slots = _members.Index().ToDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);
-        _loads = new int[_members.Length];
+        _loads = [.. _members.Select(member => otherLoads?.GetValueOrDefault(member) ?? 0)];
         _movable = new Stack<int>[_members.Length, _members.Length, Costs.Length];
         _holders = [.. placements.Select(placement => placement.Holders.Select(member => slots[member]).Order().ToArray())];
         _home = [.. placements.Select(item => item.Holders.Count == 0 || item.Holders.Contains(item.Leader) ? slots[item.Leader] : -1)];
@@ -44,10 +44,14 @@ internal sealed class LeadershipSpread
     }
 
     /// <summary>Returns the moves that produce the most even distribution, in election order. Empty if it is already optimal.</summary>
-    /// <remarks>The plan is partial if it needs more than <paramref name="maxSteps"/> improvements.</remarks>
-    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> placements, int maxSteps = int.MaxValue)
+    /// <remarks>
+    /// The plan is partial if it needs more than <paramref name="maxSteps"/> improvements. <paramref name="otherLoads"/> counts each
+    /// member's leaderships that are not among the placements.
+    /// </remarks>
+    public static IReadOnlyList<LeadershipMove> Plan(
+        IReadOnlyList<LeadershipPlacement> placements, int maxSteps = int.MaxValue, IReadOnlyDictionary<string, int>? otherLoads = null)
     {
-        var spread = new LeadershipSpread(placements);
+        var spread = new LeadershipSpread(placements, otherLoads);
         while (maxSteps-- > 0 && spread.TryImprove())
         {
         }

@@ -1,3 +1,4 @@
+using Failover.Coordination.Leaderships;
 using Failover.Coordination.Members;
 using Failover.Serialization;
 using static Failover.Core.Tests.Support.StateBuilder;
@@ -241,6 +242,19 @@ public sealed class ElectionGroupTests
         _cluster.Run(10);
 
         Assert.Equal([5, 5, 5, 5], [.. _cluster.Shares("tenant"), .. _cluster.Shares("device")]);
+    }
+
+    [Fact]
+    public void A_group_that_is_too_large_for_one_round_is_balanced_where_its_leaderships_can_move()
+    {
+        string[] exclusive = [.. Enumerable.Range(0, Balancer.MaxExamined).Select(key => $"tenant~a{key}")];
+        string[] shared = [.. Enumerable.Range(0, 10).Select(key => $"tenant~z{key}")];
+        Join("a", [.. exclusive, .. shared]);
+        Join("b", shared);
+
+        _cluster.Run(7);
+
+        Assert.Equal([exclusive.Length, shared.Length], _cluster.Shares("tenant"));
     }
 
     private static Registration Automatic(string election) => new(election, 0, PromotionPolicy.Automatic) { BalanceDelayMs = 5_000 };

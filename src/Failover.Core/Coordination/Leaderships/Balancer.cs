@@ -16,6 +16,9 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
     /// <summary>Limits how many leader services of a group restart at once, and how long planning blocks the coordinator.</summary>
     public const int MaxHandOvers = 32;
 
+    /// <summary>How many elections a round may consider moving. Examining tens of thousands would block the coordinator.</summary>
+    public const int MaxExamined = 2_000;
+
     /// <summary>The name of the group of all ordinary elections.</summary>
     private const string Ordinary = "";
 
@@ -78,7 +81,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
             {
                 // A balanced group is checked again, because quarantines, pauses and positions change without a membership change.
                 var idleInterval = delay > MinIdleInterval ? delay : MinIdleInterval;
-                group.DueAt = context.Now + (StartHandOvers(plan, name, available) ? RoundInterval : idleInterval);
+                group.DueAt = context.Now + (StartHandOvers(plan, name, group) ? RoundInterval : idleInterval);
             }
 
             context.Wake(group.DueAt);
@@ -103,30 +106,65 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
         && candidates.WhyUnavailable(session) is null;
 
     /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be.</summary>
-    private bool StartHandOvers(EntryPlan plan, string name, HashSet<SessionId> available)
+    private bool StartHandOvers(EntryPlan plan, string name, Group group)
     {
         var state = plan.State;
-        ElectionState[] elections = state.PartitionSets.TryGetValue(name, out var set)
-            ? [.. set.Partitions.Select(partition => state.Elections[partition.Election])]
-            : [.. state.Elections.Values.Where(election => state.BalanceScopeOf(election.Name) == name)];
+        List<LeadershipPlacement> placements = [];
+        Dictionary<string, int> otherLoads = [];
+        var room = MaxHandOvers;
+        var count = 0;
+        foreach (var election in FindElections(state, name))
+        {
+            var isExamined = count++ / MaxExamined == group.Slice;
+            room -= election.HandOver is null ? 0 : 1;
 
-        // A leadership that is being handed over already counts for its target.
-        LeadershipPlacement[] placements =
-        [
-            .. from election in elections
-               let leader = election.HandOver?.Target ?? election.Leader?.Member
-               where leader is not null
-               select new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, available)),
-        ];
-        var room = MaxHandOvers - elections.Count(election => election.HandOver is not null);
-        var moves = LeadershipSpread.Plan(placements, maxSteps: room);
+            // A leadership that is being handed over already counts for its target.
+            if ((election.HandOver?.Target ?? election.Leader?.Member) is not { } leader)
+            {
+                continue;
+            }
+
+            if (isExamined)
+            {
+                placements.Add(new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, group.Available)));
+            }
+            else
+            {
+                otherLoads[leader] = otherLoads.GetValueOrDefault(leader) + 1;
+            }
+        }
+
+        var moves = LeadershipSpread.Plan(placements, maxSteps: room, otherLoads);
         foreach (var move in moves.Take(room).TakeWhile(_ => !plan.IsFull))
         {
             var by = new OperatorNote("balancer", Reason, $"balance-{state.Index}-{plan.Count}", OperatorNote.Application);
             plan.Add(new Command.BeginHandOver(move.Election, state.Elections[move.Election].Term, move.To, by) { IsRoutine = true });
         }
 
-        return moves.Count > 0 || room < MaxHandOvers;
+        if (moves.Count > 0 || room < MaxHandOvers)
+        {
+            return true;
+        }
+
+        // Nothing in this slice can move, so the next round examines the following one.
+        group.Slice = (group.Slice + 1) * MaxExamined < count ? group.Slice + 1 : 0;
+        return group.Slice > 0;
+    }
+
+    private static IEnumerable<ElectionState> FindElections(ClusterState state, string scope)
+    {
+        if (state.PartitionSets.TryGetValue(scope, out var set))
+        {
+            return set.Partitions.Select(partition => state.Elections[partition.Election]);
+        }
+
+        if (NameSyntax.GroupOf(scope) is { } group)
+        {
+            var prefix = $"{group}{NameSyntax.GroupSeparator}";
+            return state.Elections.Values.Where(election => election.Name.StartsWith(prefix, StringComparison.Ordinal));
+        }
+
+        return state.Elections.Values.Where(election => state.BalanceScopeOf(election.Name) == scope);
     }
 
     /// <summary>Returns the members that may lead the election, or none if its leadership must not move.</summary>
@@ -162,5 +200,8 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
         public HashSet<SessionId> Available { get; set; } = [];
 
         public TimeSpan DueAt { get; set; }
+
+        /// <summary>Which <see cref="MaxExamined"/> elections the next round examines.</summary>
+        public int Slice { get; set; }
     }
 }
