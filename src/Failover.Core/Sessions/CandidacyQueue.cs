@@ -8,13 +8,19 @@ namespace Failover.Sessions;
 /// </summary>
 internal sealed class CandidacyQueue(RenewalTracker renewals, int maxInFlight)
 {
+    /// <summary>
+    /// After this many confirmed renewals, a message stops counting as in flight although its effect is outstanding. Otherwise paused
+    /// elections or stuck services could block the queue.
+    /// </summary>
+    private const int MaxRenewalsInFlight = 4;
+
     private readonly Queue<string> _order = [];
     private readonly HashSet<string> _waiting = [];
 
     /// <summary>The waiting elections whose message was sent before. A repetition is not verified, so that it is not endless.</summary>
     private readonly HashSet<string> _repeated = [];
 
-    /// <summary>The elections in flight, each with the number of the last renewal before its message.</summary>
+    /// <summary>The elections in flight, each until a renewal with a higher number than this is confirmed.</summary>
     private readonly Dictionary<string, long> _inFlight = [];
 
     /// <summary>The elections to verify, each with the number of the last renewal before its latest message or change.</summary>
@@ -65,7 +71,8 @@ internal sealed class CandidacyQueue(RenewalTracker renewals, int maxInFlight)
         _repeated.Remove(election);
     }
 
-    public void Sent(string election)
+    /// <summary>Records a message. One that causes no work counts as in flight only until the next renewal is confirmed.</summary>
+    public void Sent(string election, bool causesWork)
     {
         if (!IsRepeated(election))
         {
@@ -73,7 +80,7 @@ internal sealed class CandidacyQueue(RenewalTracker renewals, int maxInFlight)
         }
 
         Remove(election);
-        _inFlight[election] = renewals.Number;
+        _inFlight[election] = renewals.Number + (causesWork ? MaxRenewalsInFlight - 1 : 0);
     }
 
     /// <summary>Makes room, because the cluster has done all the work that the election's message caused.</summary>
@@ -81,10 +88,7 @@ internal sealed class CandidacyQueue(RenewalTracker renewals, int maxInFlight)
 
     public void VerifyLater(string election) => _unverified[election] = renewals.Number;
 
-    /// <summary>
-    /// Returns the elections that can be verified after a confirmed renewal. The messages before that renewal delay no later one, so they
-    /// stop counting as in flight. Otherwise rejected joins or stuck services could block the queue.
-    /// </summary>
+    /// <summary>Handles a confirmed renewal, and returns the elections that can be verified now.</summary>
     public List<string> TakeVerifiable()
     {
         RemoveConfirmed(_inFlight);

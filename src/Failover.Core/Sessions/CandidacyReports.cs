@@ -115,6 +115,7 @@ internal sealed class CandidacyReports
         if (_candidacies.Find(name) is not null || name.EndsWith('*'))
         {
             _sender.RecordRejection(name, reason);
+            _queue.Completed(name);
         }
 
         _output(new SessionOutput.RegistrationRejected(name, reason));
@@ -149,7 +150,7 @@ internal sealed class CandidacyReports
             else if (_queue.IsWaiting(election) && !Has(election) && IsLeader(election))
             {
                 // This member is about to decline a promotion, and would be promoted again and again until the leave's turn.
-                _queue.Sent(election);
+                MarkSent(election);
                 urgent.Add(election);
             }
         }
@@ -188,6 +189,7 @@ internal sealed class CandidacyReports
 
         // The end of a non-voting member's last session has removed its candidacies, even if this member has not applied that yet.
         var isStateOutdated = _state.SessionOf(_member) is { IsJoined: true } known && known.Id != session;
+        _isRegistering = false;
         List<Registration> immediate = [];
         HashSet<string> groups = [];
         foreach (var registration in _candidacies.Registrations)
@@ -200,15 +202,15 @@ internal sealed class CandidacyReports
             {
                 // One registration announces the settings of its group that are not in the state, such as the balance delay.
                 immediate.Add(registration);
-                _queue.Sent(registration.Election);
+                MarkSent(registration.Election);
             }
             else if (isStateOutdated || _candidacies.MustJoin(_state, registration.Election))
             {
                 _queue.Add(registration.Election);
+                _isRegistering = true;
             }
         }
 
-        _isRegistering = !_queue.IsEmpty;
         _sender.SendPartitionSets();
         _sender.SendRegistrations(immediate, isLast: !_isRegistering);
         SendQueued();
@@ -259,8 +261,8 @@ internal sealed class CandidacyReports
     }
 
     /// <summary>
-    /// A join counts until the election has a leader. That holds back a member that is ahead of the others, which would otherwise be the
-    /// only candidate of every new election.
+    /// The promotion is most of a join's work, so a join counts until the election has a leader, unless it may be waiting for candidates
+    /// or an approval.
     /// </summary>
     private bool HasTakenEffect(string election)
     {
@@ -269,8 +271,16 @@ internal sealed class CandidacyReports
             return false;
         }
 
-        return Has(election) ? !_state.Elections[election].IsVacant : !IsLeader(election);
+        if (!Has(election))
+        {
+            return !IsLeader(election);
+        }
+
+        var joined = _state.Elections[election];
+        return !joined.IsVacant || ApprovalRules.MayRequireApproval(joined.Policy);
     }
+
+    private void MarkSent(string election) => _queue.Sent(election, causesWork: !HasTakenEffect(election));
 
     private bool IsLeader(string election) => _state.Elections.GetValueOrDefault(election)?.Leader?.Member == _member;
 
@@ -292,7 +302,7 @@ internal sealed class CandidacyReports
                 continue;
             }
 
-            _queue.Sent(election);
+            MarkSent(election);
             if (_candidacies.Find(election) is { } registration)
             {
                 joins.Add(registration);

@@ -47,7 +47,7 @@ internal sealed record MemberSettings
     public int ManyLeaderships { get; init; } = 100;
 
     /// <summary>How many joins and leaves may be in flight; see <see cref="CandidacyQueue"/>.</summary>
-    public int MaxCandidaciesInFlight { get; init; } = 1_000;
+    public int MaxCandidaciesInFlight { get; init; } = 500;
 
     /// <summary>How long the channel may be silent before the member reconnects.</summary>
     public TimeSpan ReceiveTimeout => Timing.Lease / 2;

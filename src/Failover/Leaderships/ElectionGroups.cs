@@ -22,6 +22,8 @@ internal sealed class ElectionGroups(
     ILoggerFactory loggers,
     IHostApplicationLifetime? lifetime = null) : IElectionGroups
 {
+    private const int ManyKeys = 1_000;
+
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.ElectionGroups);
     private readonly Lock _gate = new();
 
@@ -76,15 +78,15 @@ internal sealed class ElectionGroups(
         ArgumentNullException.ThrowIfNull(keys);
         group = FindGroup(group);
         var wanted = ReadKeys(group, keys, cancellationToken);
-        PendingJoin[] repeated;
-        KeyChanges changes;
-        lock (_gate)
+        PendingJoin[] repeated = [];
+        KeyChanges changes = default;
+        ChangeKeys(wanted.Count, () =>
         {
             // A join that still waits for its turn may be behind a service that never stops.
             ElectionKey[] kept = [.. wanted.Where(key => Find(key.Election) is { Turn.IsCompleted: true, IsRecorded: false })];
             changes = Set(group, wanted, isComplete: false);
             repeated = [.. kept.Select(key => Join(key, isDeclared: true))];
-        }
+        });
 
         var turns = changes.Joins.Select(join => join.Candidacy.Turn);
         await WaitForLeavesAsync(group, changes.Leaves.Concat(turns), cancellationToken).ConfigureAwait(false);
@@ -102,13 +104,13 @@ internal sealed class ElectionGroups(
     /// <exception cref="FailoverException">The keys exceed the limit of elections. Nothing has changed.</exception>
     public void ApplyKeys(string group, IReadOnlySet<ElectionKey> keys, bool isComplete)
     {
-        lock (_gate)
+        ChangeKeys(keys.Count, () =>
         {
             if (!IsStopping)
             {
                 Set(group, keys, isComplete);
             }
-        }
+        });
     }
 
     /// <inheritdoc />
@@ -209,6 +211,29 @@ internal sealed class ElectionGroups(
             throw new FailoverException(
                 $"A cluster can have at most {MemberLimits.Elections} elections, and this member would exceed that. " +
                 "Leave the elections that are not needed, or hash the keys onto a partition set.");
+        }
+    }
+
+    /// <summary>
+    /// Runs a change under the lock. A large one would occupy one of the few threads of the pool that Raft and the leases need, so it gets
+    /// a dedicated thread. The caller still waits for it, and the pool replaces a thread that waits for a task.
+    /// </summary>
+    private void ChangeKeys(int wanted, Action change)
+    {
+        if (Math.Max(wanted, Volatile.Read(ref _joinedCount)) <= ManyKeys)
+        {
+            Run();
+            return;
+        }
+
+        Task.Factory.StartNew(Run, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).GetAwaiter().GetResult();
+
+        void Run()
+        {
+            lock (_gate)
+            {
+                change();
+            }
         }
     }
 

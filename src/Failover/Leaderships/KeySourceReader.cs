@@ -17,6 +17,9 @@ internal sealed class KeySourceReader(
 
     /// <summary>The keys of the last successful read.</summary>
     private HashSet<ElectionKey> _keys = [];
+
+    /// <summary>That read as the source returned it. Most reads return the same list, which need not be validated again.</summary>
+    private string?[] _read = [];
     private string _lastInvalidKeys = "";
     private int _failures;
 
@@ -49,11 +52,12 @@ internal sealed class KeySourceReader(
 
     private async Task SynchronizeAsync(CancellationToken stopping)
     {
-        var keys = Validate(await ReadAsync(stopping).ConfigureAwait(false));
+        var read = await ReadAsync(stopping).ConfigureAwait(false);
+        var keys = read.SequenceEqual(_read) ? _keys : Validate(read);
         groups.ApplyKeys(use.Group, keys, isComplete: !use.Options.KeysDifferByMember);
 
         var (previous, hadFailed) = (_keys, _failures > 0);
-        (_keys, _failures) = (keys, 0);
+        (_read, _keys, _failures) = (read, keys, 0);
         metrics.KeySourceChanged(use.Group, isFailing: false);
         if (hadFailed)
         {

@@ -57,8 +57,9 @@ public sealed class DeclaredKeysTests
         _scene.Join("a", Acme);
         _scene.Cluster.Start("c", settings => settings with { MaxCandidaciesInFlight = 1 });
 
-        // Each of these joins stays in flight until a renewal is confirmed, because its election waits for candidates.
-        _scene.Cluster["c"].Join(Tenants(10).Append(Acme).Select(name => new Registration(name, 0, Approved()) { IsDeclared = true }));
+        // The first joins stay in flight for a while, because their elections have no eligible candidate.
+        _scene.Cluster["c"].SetFitness("it is warming up", TimeSpan.Zero);
+        _scene.Cluster["c"].Join(Tenants(3).Append(Acme).Select(name => new Registration(name, 0, PromotionPolicy.Automatic)));
         _scene.Cluster.Run(0.1);
         _scene.Leave("a", Acme);
         Assert.True(_scene.Election.IsAbandoned);

@@ -3,10 +3,10 @@ namespace Failover.Core.Tests.Sessions;
 /// <summary>A member with thousands of keys has a bounded number of joins and leaves in flight, and resends only what is missing.</summary>
 public sealed class ManyCandidaciesTests
 {
-    private const int MaxInFlight = 1_000;
+    private const int MaxInFlight = 500;
 
     private static readonly Registration[] Tenants =
-        [.. GroupScene.Tenants(3_500).Select(name => new Registration(name, 0, PromotionPolicy.Automatic))];
+        [.. GroupScene.Tenants(1_750).Select(name => new Registration(name, 0, PromotionPolicy.Automatic))];
 
     private readonly MemberHarness _member = new();
 
@@ -39,12 +39,12 @@ public sealed class ManyCandidaciesTests
     }
 
     [Fact]
-    public void Joins_without_effect_are_repeated_once_and_no_renewal_waits_behind_more_than_the_limit()
+    public void Joins_without_effect_are_repeated_once_and_make_room_after_four_renewals()
     {
         _member.Session.Join(Tenants);
-        for (var renewal = 1; renewal <= 10; renewal++)
+        for (var renewal = 1; renewal <= 40; renewal++)
         {
-            Assert.InRange(SentJoins.Length, 0, renewal * MaxInFlight);
+            Assert.InRange(SentJoins.Length, 0, ((renewal + 3) / 4) * MaxInFlight);
             _member.At(renewal * 250).Session.Tick(_member.Now);
             Confirm();
         }
@@ -76,7 +76,7 @@ public sealed class ManyCandidaciesTests
     [Fact]
     public void A_queued_leave_is_sent_before_the_member_declines_a_promotion()
     {
-        LeadAndLeaveAll(leaderships: 0);
+        LeadAndLeaveAll(leaderships: 1);
         _member.Clear();
 
         _member.Apply(Promotion(Tenants[^1]));

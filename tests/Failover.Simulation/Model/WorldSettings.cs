@@ -26,7 +26,7 @@ internal sealed record WorldSettings
     public bool HasGroup { get; init; }
 
     /// <summary>How many joins and leaves a member may have in flight.</summary>
-    public int CandidaciesInFlight { get; init; } = 1_000;
+    public int CandidaciesInFlight { get; init; } = 500;
 
     /// <summary>How long a complete list must lack a key before the orphan is retired.</summary>
     public static TimeSpan OrphanDelay => TimeSpan.FromSeconds(2);

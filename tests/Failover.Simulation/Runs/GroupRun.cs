@@ -26,7 +26,7 @@ internal static class GroupRun
             HasGroup = true,
             Witness = -1,
             Joined = (int)(seed % 3),
-            CandidaciesInFlight = seed % 5 == 0 ? 3 : 1_000,
+            CandidaciesInFlight = seed % 5 == 0 ? 8 : 500,
         };
         var list = (seed % 4) switch
         {
