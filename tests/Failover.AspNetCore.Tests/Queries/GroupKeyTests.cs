@@ -70,6 +70,8 @@ public sealed class GroupKeyTests
     [InlineData("tenant[\"*\"]", "*")]
     [InlineData("a/b c", "a/b c")]
     [InlineData(LongKey, LongKey)]
+    [InlineData("tenant~Acme", "Acme")]
+    [InlineData("tenant~ACME")]
     public async Task The_search_finds_keys(string text, params string[] keys)
     {
         await using var host = await StartAsync();

@@ -88,6 +88,8 @@ public sealed class StatusSummaryTests
             ["status --name tenant"] = "and 48980 more elections",
             ["members"] = "49000 elections",
             ["health"] = "n2",
+            ["requests"] = "No pending promotion requests",
+            ["elections --name tenant~_43ustomer-7"] = "tenant[\"Customer-7\"]",
         })
         {
             var (exitCode, text) = await RunAsync(served.Url, command);
