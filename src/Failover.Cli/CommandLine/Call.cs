@@ -30,18 +30,6 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
     /// <summary>Returns this command line with the given options changed.</summary>
     public string Repeat(params (string Option, string? Value)[] changes) => RepeatedLine.Of(Parse, changes);
 
-    public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken) =>
-        GetStatusAsync(StatusScope.Everything, cancellationToken);
-
-    public Task<ClusterStatus> GetCurrentStatusAsync(CancellationToken cancellationToken) =>
-        GetCurrentStatusAsync(StatusScope.Everything, cancellationToken);
-
-    public Task<ClusterStatus?> FindStatusAsync(CancellationToken cancellationToken) =>
-        FindStatusAsync(StatusScope.Everything, cancellationToken);
-
-    public Task<ClusterStatus> GetStatusAndWarnAsync(CancellationToken cancellationToken) =>
-        GetStatusAndWarnAsync(StatusScope.Everything, cancellationToken);
-
     /// <summary>Reads the status from a connected member, or from a disconnected one if no other responds.</summary>
     public async Task<ClusterStatus> GetStatusAsync(StatusScope scope, CancellationToken cancellationToken) =>
         (await GetFromConnectedAsync<ClusterStatus>(scope, status => status, cancellationToken)).WithOutageMarked();
