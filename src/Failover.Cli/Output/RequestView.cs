@@ -105,8 +105,10 @@ internal static class RequestView
         }
 
         printer.Line(
-            $"majority: {Words.Number(evidence.Connected)} of {Words.Number(evidence.Members)} members are connected, " +
-            $"{Words.Number(evidence.Quorum)} are needed; ",
+            evidence.Members == 1
+                ? "majority: the only voter is connected; "
+                : $"majority: {Words.Number(evidence.Connected)} of {Words.Number(evidence.Members)} members are connected, " +
+                    $"{Words.Number(evidence.Quorum)} are needed; ",
             evidence.QuorumMargin > 0 ? $"{Words.Number(evidence.QuorumMargin)} more can fail" : Piece.Warning("no more can fail"));
         printer.Line();
         ElectionView.Candidates(printer, evidence.Candidates, passedOver);

@@ -78,7 +78,8 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         if (Registrations.PartitionSets.TryGetValue(set.Name, out var previous) && previous.Count != set.Count)
         {
             throw new ArgumentException(
-                $"The partition set '{set.Name}' is already registered with {previous.Count} partitions. Use that count, or another name.");
+                $"The partition set '{set.Name}' is already registered with {CountText.Of(previous.Count, "partition")}. " +
+                "Use that count, or another name.");
         }
 
         var use = new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true };
