@@ -47,11 +47,14 @@ public sealed class MutantTests(ITestOutputHelper output)
     [Fact]
     public void Every_bug_still_fits_the_core() => Assert.Empty(Mutations.Stale);
 
-    private static InvariantViolation? Run(ulong seed, string bug) =>
-        Mutations.InRecovery.Contains(bug) ? RecoveryRun.Run(seed)
-        : bug.StartsWith("groups:", StringComparison.Ordinal) ? GroupRun.Run(seed, new Coverage())
-        : bug.StartsWith("small entries:", StringComparison.Ordinal) ? Scenario.WithSmallEntries(seed).Run().Violation
-        : Scenario.Of(seed).Run().Violation;
+    private static InvariantViolation? Run(ulong seed, string bug) => bug.Split(':')[0] switch
+    {
+        _ when Mutations.InRecovery.Contains(bug) => RecoveryRun.Run(seed),
+        "groups" => GroupRun.Run(seed, new Coverage()),
+        "orphans" => OrphanRun.Run(seed),
+        "small entries" => Scenario.WithSmallEntries(seed).Run().Violation,
+        _ => Scenario.Of(seed).Run().Violation,
+    };
 
     /// <summary>A seed that also fails without the bug is no evidence for it.</summary>
     private static bool HoldsWithoutBug(ulong seed, string bug)

@@ -174,6 +174,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Keys_without_a_running_candidate_are_retired_unless_they_await_an_operator() =>
+        Assert.All(Enumerable.Range(1, 3), seed => Assert.Null(OrphanRun.Run((ulong)seed)));
+
+    [Fact]
     public void A_shutdown_that_releases_more_than_an_entry_holds_closes_the_session_instead()
     {
         var (from, seeds) = (FromEnvironment("FAILOVER_SIM_FROM", 1), FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 20);
