@@ -7,6 +7,9 @@ internal static partial class Volume
 {
     private const string LinuxMounts = "/proc/self/mounts";
 
+    /// <summary>Ends a cycle of links. Linux has the same limit.</summary>
+    private const int MaxLinkDepth = 40;
+
     /// <summary>
     /// Returns the device or network share and its mount point, such as <c>nas:/export at /data</c>, or only the mount point if the device
     /// is unknown. Does not access the disk.
@@ -28,17 +31,7 @@ internal static partial class Volume
 
     /// <summary>Resolves the symbolic links in a path.</summary>
     /// <exception cref="IOException">A link cannot be resolved.</exception>
-    public static string Follow(string path)
-    {
-        var real = Path.GetPathRoot(path)!;
-        foreach (var part in path[real.Length..].Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
-        {
-            real = Path.Combine(real, part);
-            real = Directory.ResolveLinkTarget(real, returnFinalTarget: true)?.FullName ?? real;
-        }
-
-        return real;
-    }
+    public static string Follow(string path) => Follow(path, depth: 0);
 
     /// <summary>
     /// Finds the volume in the lines of <c>/proc/mounts</c>, which begin with device and mount point, and escape spaces as \040.
@@ -53,6 +46,27 @@ internal static partial class Volume
             .Where(mount => Contains(mount.MountPoint, path))
             .Aggregate((Device: "", MountPoint: ""), (best, mount) => mount.MountPoint.Length >= best.MountPoint.Length ? mount : best);
         return found.MountPoint.Length == 0 ? "/" : $"{found.Device} at {found.MountPoint}";
+    }
+
+    private static string Follow(string path, int depth)
+    {
+        if (depth > MaxLinkDepth)
+        {
+            throw new IOException($"'{path}' has too many levels of symbolic links.");
+        }
+
+        var real = Path.GetPathRoot(path)!;
+        foreach (var part in path[real.Length..].Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
+        {
+            real = Path.Combine(real, part);
+            if (Directory.ResolveLinkTarget(real, returnFinalTarget: false) is { } target)
+            {
+                // The target's own path can contain links, as every temporary directory on macOS does.
+                real = Follow(target.FullName, depth + 1);
+            }
+        }
+
+        return real;
     }
 
     private static bool Contains(string place, string path)

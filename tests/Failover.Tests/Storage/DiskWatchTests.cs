@@ -123,8 +123,13 @@ public sealed class DiskWatchTests : IDisposable
         {
             var real = Volume.Follow(root.CreateSubdirectory("real/n1").FullName);
             Directory.CreateSymbolicLink(Path.Combine(root.FullName, "link"), Path.Combine(root.FullName, "real"));
+            Directory.CreateSymbolicLink(Path.Combine(root.FullName, "data"), Path.Combine(root.FullName, "link", "n1"));
+            var cycle = Path.Combine(root.FullName, "cycle");
+            Directory.CreateSymbolicLink(cycle, cycle);
 
             Assert.Equal(real, Volume.Follow(Path.Combine(root.FullName, "link", "n1")));
+            Assert.Equal(real, Volume.Follow(Path.Combine(root.FullName, "data")));
+            Assert.Throws<IOException>(() => Volume.Follow(cycle));
         }
         finally
         {
