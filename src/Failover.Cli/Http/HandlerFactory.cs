@@ -1,8 +1,10 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Failover.Transport;
 
 namespace Failover.Cli.Http;
 
@@ -43,15 +45,44 @@ internal static class HandlerFactory
     /// <summary>Connects with TCP keep-alives, which detect a dead host while an event stream is idle.</summary>
     private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var socket = await OpenSocketAsync(context.DnsEndPoint, cancellationToken);
         try
         {
             EnableKeepAlive(socket);
-            await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
 
             // .NET 10's HttpClient reads this next, and does not wrap the exception if the connection was already reset.
             _ = socket.RemoteEndPoint;
             return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Windows repeats a refused connection for two seconds, and <c>localhost</c> has two addresses. The cluster port's way to connect avoids
+    /// both delays. It does not retransmit a lost SYN on Windows, so it is used only for loopback.
+    /// </summary>
+    private static async ValueTask<Socket> OpenSocketAsync(DnsEndPoint server, CancellationToken cancellationToken)
+    {
+        if (string.Equals(server.Host, "localhost", StringComparison.OrdinalIgnoreCase))
+        {
+            return await new TcpClusterNetwork(TimeProvider.System).ConnectSocketAsync(server, cancellationToken);
+        }
+
+        if (IPAddress.TryParse(server.Host, out var address) && IPAddress.IsLoopback(address))
+        {
+            var loopback = new IPEndPoint(address, server.Port);
+            return await new TcpClusterNetwork(TimeProvider.System).ConnectSocketAsync(loopback, cancellationToken);
+        }
+
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(server, cancellationToken);
+            return socket;
         }
         catch
         {

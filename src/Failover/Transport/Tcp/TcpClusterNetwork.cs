@@ -13,7 +13,11 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     private readonly DnsCache _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
     /// <summary>Connects to an endpoint. A name with several addresses counts as refused only if every address refuses.</summary>
-    public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+        new SocketConnection(await ConnectSocketAsync(endpoint, cancellationToken).ConfigureAwait(false));
+
+    /// <summary>Connects as <see cref="ConnectAsync"/> does, and leaves reading to the caller.</summary>
+    public async ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
         SocketException? failure = null;
         foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
@@ -21,7 +25,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             var (socket, error) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
             if (socket is not null)
             {
-                return new SocketConnection(socket);
+                return socket;
             }
 
             failure = PreferNonRefusal(failure, error);
