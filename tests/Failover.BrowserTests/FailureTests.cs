@@ -29,7 +29,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
 
         var request = view.Page.Locator("article.request");
         await Expect(request).ToContainTextAsync("No: its leadership has ended");
-        await Expect(request).ToContainTextAsync("refuses connections, so no process is listening");
+        await Expect(request).ToContainTextAsync("refuses connections");
         await Expect(request).ToContainTextAsync("2 of 3 connected; no more may fail");
         await Expect(new OperatorPage(view).Election).ToContainTextAsync("Awaiting approval");
         await Expect(view.Page.Locator("#announcer")).ToContainTextAsync("dispatcher");

@@ -141,7 +141,7 @@ internal static class RequestView
     private static string Describe(Reachability reachability) => reachability switch
     {
         Reachability.Answers => "responds",
-        Reachability.Refuses => "refuses connections (no process is listening)",
+        Reachability.Refuses => "refuses connections",
         Reachability.Silent => "does not respond",
         _ => "was not probed",
     };

@@ -82,7 +82,7 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortConnector 
 
     private static string Describe(SocketException error) => error.SocketErrorCode switch
     {
-        SocketError.ConnectionRefused => "connection refused: no process is listening",
+        SocketError.ConnectionRefused => "connection refused",
         SocketError.HostNotFound or SocketError.NoData => "the host name could not be resolved",
         SocketError.TryAgain => "the DNS server did not respond",
         SocketError.HostUnreachable or SocketError.NetworkUnreachable => "no route to host",

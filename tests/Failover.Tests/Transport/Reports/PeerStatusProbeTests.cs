@@ -28,7 +28,7 @@ public sealed class PeerStatusProbeTests
                 Assert.StartsWith($"b at {cluster.Addresses["b"]} (responded in ", b.Description, StringComparison.Ordinal);
             },
             gone => Assert.Equal(
-                new PeerFinding("c", false, $"c at {cluster.Addresses["c"]} (connection refused: no process is listening)"), gone));
+                new PeerFinding("c", false, $"c at {cluster.Addresses["c"]} (connection refused)"), gone));
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class PeerStatusProbeTests
             whoHasIt.Description,
             StringComparison.Ordinal);
         Assert.Contains(
-            $"b at 127.0.0.1:1 (connection refused: no process is listening; it has its own address configured as {right}",
+            $"b at 127.0.0.1:1 (connection refused; it has its own address configured as {right}",
             whoIsElsewhere.Description,
             StringComparison.Ordinal);
     }

@@ -16,7 +16,7 @@ const causes = {
 const reachability = {
   Unknown: 'has not been probed',
   Answers: 'responds, so its process may be running',
-  Refuses: 'refuses connections, so no process is listening',
+  Refuses: 'refuses connections',
   Silent: 'does not respond',
 };
 
