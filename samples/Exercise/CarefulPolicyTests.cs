@@ -40,9 +40,11 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Rule_2_A_leader_that_shuts_down_is_replaced()
+    public async Task Rule_2_A_leader_that_shuts_down_is_replaced_every_time()
     {
-        await _cluster.StopAsync(await StartAsync());
+        var leader = await ReplaceTwiceAsync(await StartAsync(), _cluster.StopAsync);
+
+        await _cluster.StopAsync(leader);
 
         await ExpectPromotionAsync();
     }
@@ -56,17 +58,19 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Rule_4_Shutdowns_do_not_count_as_crashes()
+    {
+        var leader = await ReplaceTwiceAsync(await StartAsync(), _cluster.StopAsync);
+
+        await CrashAsync(leader);
+
+        await ExpectPromotionAsync();
+    }
+
+    [Fact]
     public async Task Rule_4_The_third_crash_needs_approval()
     {
-        var leader = await StartAsync();
-        for (var crash = 1; crash < 3; crash++)
-        {
-            await CrashAsync(leader);
-            var successor = await ExpectPromotionAsync();
-            await _cluster.StartAsync(leader);
-            await _cluster.WaitForCandidatesAsync(Election);
-            leader = successor;
-        }
+        var leader = await ReplaceTwiceAsync(await StartAsync(), CrashAsync);
 
         await CrashAsync(leader);
 
@@ -84,6 +88,14 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         await ExpectRequestAsync("the old leader was only unreachable");
     }
 
+    [Fact]
+    public async Task Rule_5_A_leader_that_resigns_is_not_replaced_without_approval()
+    {
+        await _cluster[await StartAsync()].Election(Election).ResignAsync(cancellationToken: TestContext.Current.CancellationToken);
+
+        await ExpectRequestAsync("the old leader resigned, which is neither a shutdown nor a crash");
+    }
+
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     /// <summary>Starts the cluster, and returns its leader once every member can be its successor.</summary>
@@ -92,6 +104,21 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         await _cluster.StartAsync();
         var leader = await ExpectPromotionAsync();
         await _cluster.WaitForCandidatesAsync(Election);
+        return leader;
+    }
+
+    /// <summary>Ends two leaders in turn, restarts each once it has a successor, and returns the third leader.</summary>
+    private async Task<string> ReplaceTwiceAsync(string leader, Func<string, Task> endAsync)
+    {
+        for (var count = 0; count < 2; count++)
+        {
+            await endAsync(leader);
+            var successor = await ExpectPromotionAsync();
+            await _cluster.StartAsync(leader);
+            await _cluster.WaitForCandidatesAsync(Election);
+            leader = successor;
+        }
+
         return leader;
     }
 
