@@ -64,6 +64,9 @@ public sealed class DispatchCluster : IAsyncDisposable
         Store = new SqliteTaskStore(ConnectionString);
     }
 
+    /// <summary>Raised with a member's name for each line that its process prints.</summary>
+    internal event Action<string, string>? Printed;
+
     /// <summary>The directory that contains all files written by the members.</summary>
     public string Directory { get; }
 
@@ -138,6 +141,8 @@ public sealed class DispatchCluster : IAsyncDisposable
                 {
                     writer.WriteLine(line);
                 }
+
+                Printed?.Invoke(name, line);
             },
             _places[name].Surroundings with { WindowsStopLine = program is null ? EndWithParent.StopLine : null });
         _outputs.Add((process, CloseAsync(process, writer, () => proxy?.Close(generation))));

@@ -1,10 +1,12 @@
+using TaskDispatch.Store;
+
 namespace TaskDispatch;
 
 /// <summary>
 /// Exits this process when its standard input closes, so that it is not orphaned if the demo or test that started it is killed. Enabled by
-/// the <c>EndWithParent</c> setting.
+/// the <c>EndWithParent</c> setting. Until then, it executes the parent's commands.
 /// </summary>
-public sealed class EndWithParent(IHostApplicationLifetime lifetime) : IHostedService
+public sealed class EndWithParent(IHostApplicationLifetime lifetime, WriteFailpoint failpoint) : IHostedService
 {
     /// <summary>The input line that stops the host gracefully. It takes the place of SIGTERM on Windows.</summary>
     public const string StopLine = "stop";
@@ -25,6 +27,8 @@ public sealed class EndWithParent(IHostApplicationLifetime lifetime) : IHostedSe
             {
                 lifetime.StopApplication();
             }
+
+            failpoint.Execute(line);
         }
 
         Environment.Exit(2);

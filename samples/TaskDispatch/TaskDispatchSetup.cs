@@ -25,7 +25,8 @@ public static class TaskDispatchSetup
         services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolverChain.Insert(0, EndpointJson.Default));
         services.TryAddSingleton(TimeProvider.System);
 
-        services.AddSingleton(provider => Options(provider).Store.CreateStore());
+        services.AddSingleton<WriteFailpoint>();
+        services.AddSingleton(provider => Options(provider).Store.CreateStore(provider.GetRequiredService<WriteFailpoint>()));
         services.AddSingleton(provider => new MemberRecord(Options(provider).RecordDirectory, Options(provider).Member));
         services.AddSingleton<ActiveQueue>();
 

@@ -41,7 +41,7 @@ internal sealed class FaultInjector(Column column)
                 FaultKind.KillLeader or FaultKind.KillCoordinator => KillAsync(target, duration, cancellationToken),
                 FaultKind.HangLeader => HangAsync(target, _freezer.FreezeBeforeWriteAsync, duration, cancellationToken),
                 FaultKind.HangWriting => HangAsync(target, _freezer.FreezeWritingAsync, duration, cancellationToken),
-                FaultKind.HangCoordinator => HangAsync(target, _freezer.FreezeAsync, duration, cancellationToken),
+                FaultKind.HangCoordinator => HangAsync(target, FreezeCoordinatorAsync, duration, cancellationToken),
                 FaultKind.LoseMajority => LoseMajorityAsync(target, duration, cancellationToken),
                 FaultKind.CutLeader => CutAsync(target, duration, cancellationToken),
                 FaultKind.LossyLinks => ShapeAsync(
@@ -102,10 +102,15 @@ internal sealed class FaultInjector(Column column)
         finally
         {
             column.Ledger.Resumed(column.Instance(target), BootClock.NowNanoseconds);
-            Cluster.Member(target).Send(ProcessSignal.Continue);
+            await _freezer.ResumeAsync(target);
             column.Log.Add($"{target} resumed");
         }
     }
+
+    private Task<MemberFreeze> FreezeCoordinatorAsync(string target, CancellationToken cancellationToken) =>
+        column.Leader?.Instance.Member == target
+            ? _freezer.FreezeAsync(target, cancellationToken)
+            : Task.FromResult(_freezer.FreezeNow(target));
 
     private async Task CutAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {

@@ -23,6 +23,10 @@ internal sealed class WorkLog
         }
     }
 
+    /// <summary>Returns the number of tasks that were done between the first and the last sample of a period.</summary>
+    public long DoneBetween(long from, long until) =>
+        Since(from).TakeWhile(sample => sample.At <= until).ToArray() is [var first, .., var last] ? last.Done - first.Done : 0;
+
     /// <summary>Discards samples older than the given time.</summary>
     public void Forget(long before)
     {

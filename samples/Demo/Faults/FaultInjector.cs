@@ -33,7 +33,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         }
         finally
         {
-            cluster.Member(leader.Member).Send(ProcessSignal.Continue);
+            await _freezer.ResumeAsync(leader.Member);
         }
 
         narrator.Say($"{leader.Member} resumes and finds that its lease has expired and term {outcome.Term} has started.");

@@ -6,6 +6,11 @@ namespace TaskDispatch.Store;
 /// <summary>The logic and SQL shared by the SQLite and PostgreSQL stores.</summary>
 public abstract class SqlTaskStore : ITaskStore
 {
+    private const string RecordResult = "record result";
+
+    /// <summary>Lets the demo and the lesson freeze a leader at a chosen moment of a write.</summary>
+    public WriteFailpoint Failpoint { get; init; } = new();
+
     public abstract Task InitializeAsync(CancellationToken cancellationToken);
 
     public async Task<long> EnqueueAsync(NewTask task, CancellationToken cancellationToken)
@@ -62,7 +67,7 @@ public abstract class SqlTaskStore : ITaskStore
     public Task<ResultOutcome> RecordResultAsync(
         Fence fence, long taskId, string worker, string result, CancellationToken cancellationToken) => WriteAsync(
             fence,
-            "record result",
+            RecordResult,
             async (connection, cancel) =>
             {
                 if (await connection.QueryNumberAsync("SELECT id FROM task WHERE id = @id", cancel, ("id", taskId)) is null)
@@ -151,6 +156,12 @@ public abstract class SqlTaskStore : ITaskStore
     private async Task<T> WriteAsync<T>(
         Fence fence, string operation, Func<DbConnection, CancellationToken, Task<T>> write, CancellationToken cancellationToken)
     {
+        await Failpoint.ReachAsync(WriteMoment.BeforeWrite);
+        if (operation == RecordResult)
+        {
+            await Failpoint.ReachAsync(WriteMoment.BeforeResult);
+        }
+
         await using var connection = await OpenAsync(cancellationToken);
         await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
         try
@@ -171,6 +182,7 @@ public abstract class SqlTaskStore : ITaskStore
             throw new StaleTermException(fence, stale.HighestTerm, operation);
         }
 
+        await Failpoint.ReachAsync(WriteMoment.InWrite);
         var value = await write(connection, cancellationToken);
         // Not cancellable, because the outcome of a cancelled commit is unknown.
         await transaction.CommitAsync(CancellationToken.None);

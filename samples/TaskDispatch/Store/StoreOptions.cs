@@ -15,9 +15,9 @@ public sealed class StoreOptions
 
     /// <summary>Creates the store without connecting to it.</summary>
     /// <exception cref="ArgumentException">The connection string is invalid.</exception>
-    public ITaskStore CreateStore() => Provider switch
+    public ITaskStore CreateStore(WriteFailpoint? failpoint = null) => Provider switch
     {
-        StoreProvider.Postgres => new PostgresTaskStore(ConnectionString),
-        _ => new SqliteTaskStore(ConnectionString),
+        StoreProvider.Postgres => new PostgresTaskStore(ConnectionString) { Failpoint = failpoint ?? new() },
+        _ => new SqliteTaskStore(ConnectionString) { Failpoint = failpoint ?? new() },
     };
 }

@@ -2,6 +2,7 @@ using Comparison.Columns;
 using Comparison.Faults;
 using Comparison.Modes;
 using TaskDispatch.Cluster;
+using TaskDispatch.Records;
 
 namespace Samples.Tests.Comparison;
 
@@ -18,6 +19,35 @@ public sealed class ColumnTests
 
         Assert.Matches("^n[123] exited unexpectedly with code ", error.Message);
         Assert.Contains("Failover:LeaseDuration", error.Message, StringComparison.Ordinal);
+    }
+
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_leader_is_frozen_at_the_chosen_moment_in_nine_of_ten_runs(bool isInWrite)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
+        await column.StartAsync(TimeSpan.FromMinutes(2), cancellation);
+        await column.SetFenceAsync(isOn: isInWrite, cancellation);
+        column.StartWork();
+        List<bool> runs = [];
+        while (runs.Count < 10)
+        {
+            var (done, late) = (column.Done, column.TotalLateWrites.Accepted);
+            await Eventually.TrueAsync(() => column.Done > done + 5 && column.Leader is not null && column.State.IsHealthy);
+            var old = column.Leader!;
+
+            await column.Faults.ApplyAsync(isInWrite ? FaultKind.HangWriting : FaultKind.HangLeader, TimeSpan.FromSeconds(5), cancellation);
+
+            var (resumed, vacancy) = (BootClock.NowNanoseconds, column.Ledger.Vacancies(old.Began, long.MaxValue)[^1]);
+            var progress = column.Work.DoneBetween(vacancy.Until, resumed);
+            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
+            runs.Add(vacancy.ByAnother && (isInWrite ? progress == 0 : column.TotalLateWrites.Accepted > late));
+        }
+
+        TestContext.Current.SendDiagnosticMessage($"in a write: {isInWrite}; intended outcomes: {runs.Count(run => run)} of 10");
+        Assert.True(runs.Count(run => run) >= 9, string.Join(", ", runs));
     }
 
     [MoreFact]

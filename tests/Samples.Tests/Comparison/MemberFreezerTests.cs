@@ -1,4 +1,3 @@
-using Failover.Testing;
 using TaskDispatch.Cluster;
 using TaskDispatch.Store;
 
@@ -31,7 +30,7 @@ public sealed class MemberFreezerTests : IAsyncLifetime
         {
             await freezer.FreezeAsync("n1", _cancellation);
             await _cluster.Store.EnqueueAsync(new NewTask($"freeze {freeze}", "", 1), _cancellation);
-            Continue();
+            await freezer.ResumeAsync("n1");
 
             // At another moment of its work each time.
             await Task.Delay(TimeSpan.FromMilliseconds(30 + (10 * freeze)), TimeProvider.System, _cancellation);
@@ -44,7 +43,7 @@ public sealed class MemberFreezerTests : IAsyncLifetime
 
         // The clients catch up on their backlog, and no task is lost.
         var brought = feed.Generated;
-        Continue();
+        await freezer.ResumeAsync("n1");
         await locked;
         while (feed.Acknowledged < brought)
         {
@@ -54,6 +53,4 @@ public sealed class MemberFreezerTests : IAsyncLifetime
         var verdict = await feed.FinishAsync(TimeSpan.FromMinutes(2));
         Assert.Equal((0, 0), (verdict.Lost, verdict.Counts.RecordedTwice));
     }
-
-    private void Continue() => _cluster.Member("n1").Send(ProcessSignal.Continue);
 }
