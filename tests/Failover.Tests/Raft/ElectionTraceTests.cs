@@ -38,6 +38,7 @@ public sealed class ElectionTraceTests
         Assert.All(steps, step => Assert.NotNull(step.GetStructuredStateValue("At")));
         Assert.Equal([4065], steps.Where(step => step.Level > LogLevel.Debug).Select(step => step.Id.Id));
         await LoggedAsync(second, 4063, "Voter=m1", "Result=Unreachable");
+        await LoggedAsync(third, 4071, $"RaftTerm={term}");
         Assert.InRange(Number(await LoggedAsync(third, 4009, "Rank=1"), "DelayMs"), 300_000, 400_000);
     }
 

@@ -97,6 +97,7 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
                 return false;
             }
 
+            node.TraceState();
             node.Trace.OnCampaign(ballot.RaftTerm, waited);
             if (needsPreVote && !await HasVotesAsync(ballot, isPreVote: true, token).ConfigureAwait(false))
             {

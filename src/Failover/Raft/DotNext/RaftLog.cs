@@ -183,14 +183,20 @@ internal sealed class RaftLog : IReplicatedLog
     public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
     {
         // Never replace this member: it is alive, even if its session with itself has ended.
-        if (coordinator != _settings.Self
-            && _member is { } member
-            && (raftTerm ?? member.Leadership.RaftTermOf(coordinator)) is { } ended
-            && ended == RaftTerm
-            && member.Timer.OnLeaderLost(ended, rank))
+        if (coordinator == _settings.Self
+            || _member is not { } member
+            || (raftTerm ?? member.Leadership.RaftTermOf(coordinator)) is not { } ended
+            || ended != RaftTerm)
+        {
+            return;
+        }
+
+        member.Node.TraceState();
+        if (member.Timer.OnLeaderLost(ended, rank))
         {
             var trigger = raftTerm is null ? CampaignTrigger.Crashed : CampaignTrigger.Resigned;
             member.Node.Trace.OnLeaderLost(coordinator, ended, trigger, rank, member.Timer.Delay);
+            member.Node.TraceState();
             member.Heartbeats.Wake();
         }
     }

@@ -131,6 +131,13 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         _terms.Check(sender, request.RaftTerm);
         await CommitCheck.EnsureAsync(Log, sender, request, _failure).ConfigureAwait(false);
         var member = _members[sender];
+
+        // A pre-vote for Raft term 0 only measures the round trip.
+        if (request is RaftRequest.Vote { RaftTerm: > 0 })
+        {
+            TraceState();
+        }
+
         var response = request switch
         {
             RaftRequest.Vote vote => await _responder.RespondAsync(member, vote).ConfigureAwait(false),
@@ -139,15 +146,17 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             _ => throw new InvalidDataException("unknown Raft request type"),
         };
         await PrepareAsync(LifecycleToken).ConfigureAwait(false);
-
-        // A pre-vote for Raft term 0 only measures the round trip.
         if (request is RaftRequest.Vote { RaftTerm: > 0 } decided)
         {
+            TraceState();
             Trace.OnVoteDecided(sender, decided, response);
         }
 
         return response;
     }
+
+    /// <summary>Logs what decides a campaign or a vote: the Raft term, the end of the log and the election timer.</summary>
+    public void TraceState() => Trace.OnState(Log.RaftTerm, Log.LastEntryIndex, Log.LastEntryTerm, _timer.UntilCampaign, _timer.Delay);
 
     /// <summary>Persists the Raft term and vote, so that this member may send a message.</summary>
     /// <exception cref="IOException">Nothing may be sent.</exception>
@@ -387,7 +396,10 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         if (_timer.OnLeaderMessage(raftTerm))
         {
             Candidacy.Turn.End();
-            Trace.OnLeaderMessage(leader, raftTerm);
+            if (Trace.OnLeaderMessage(leader, raftTerm))
+            {
+                TraceState();
+            }
         }
     }
 }

@@ -15,14 +15,21 @@ internal sealed class ElectionTrace(VoterSet voters, QueuedLogger queue, TimePro
     private Contact _contact = new(null, 0, time.GetTimestamp(), CampaignTrigger.Startup);
 
     /// <summary>Called for every heartbeat, so it allocates only if there is something to log.</summary>
-    public void OnLeaderMessage(string coordinator, long raftTerm)
+    /// <returns>Whether this member has just begun to follow the coordinator.</returns>
+    public bool OnLeaderMessage(string coordinator, long raftTerm)
     {
         var before = Exchange(new Contact(coordinator, raftTerm, time.GetTimestamp(), CampaignTrigger.Timeout));
-        if (before.RaftTerm != raftTerm || before.Attempts > 0)
+        var isNew = before.RaftTerm != raftTerm || before.Attempts > 0;
+        if (isNew)
         {
             ReportFollowing(coordinator, raftTerm, before);
         }
+
+        return isNew;
     }
+
+    public void OnState(long raftTerm, long lastIndex, long lastTerm, TimeSpan remaining, TimeSpan timeout) =>
+        queue.Post(LogLevel.Debug, (log, at) => log.VoterState(raftTerm, lastIndex, lastTerm, Ms(remaining), Ms(timeout), at));
 
     public void OnLeaderLost(string coordinator, long raftTerm, CampaignTrigger trigger, int rank, TimeSpan delay)
     {

@@ -66,4 +66,10 @@ internal static partial class ElectionTraceLog
         At)]
     public static partial void CoordinatorReturned(
         this ILogger logger, string coordinator, long raftTerm, long silenceMs, DateTimeOffset at);
+
+    [LoggerMessage(4071, LogLevel.Debug,
+        "This member is in Raft term {RaftTerm}, and its log ends with entry {LastIndex} of Raft term {LastTerm}. Its election timer has " +
+        "{RemainingMs} of {TimeoutMs} ms left" + At)]
+    public static partial void VoterState(
+        this ILogger logger, long raftTerm, long lastIndex, long lastTerm, long remainingMs, long timeoutMs, DateTimeOffset at);
 }
