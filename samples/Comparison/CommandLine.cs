@@ -13,6 +13,7 @@ internal sealed record CommandLine
           --delay SECONDS        add a third cluster that promotes automatically after a delay
           --port N               port of the page, or 0 for any free port (default 5090)
           --phones [PORT]        let students predict and vote; listens on the network (default port 5091)
+          --phone-host HOST      this machine's address in the QR code, if a VPN or a second network spoils the guess
           --end-with-input       exit when standard input closes, for use by a parent process
 
           --script [FILE]        run the scenarios in FILE unattended and write a report (default scenarios.json)
@@ -36,6 +37,9 @@ internal sealed record CommandLine
 
     /// <summary>The port for phones on the network, or null to not listen on the network.</summary>
     public int? Phones { get; init; }
+
+    /// <summary>The host name or IP address that phones use, or null to guess it.</summary>
+    public string? PhoneHost { get; init; }
 
     public bool EndWithInput { get; init; }
 
@@ -87,6 +91,7 @@ internal sealed record CommandLine
                             ? (int)Number(option, arguments[++i], 0, 65535)
                             : PhonePort,
                 },
+                "--phone-host" => parsed with { PhoneHost = Next() },
                 "--delay" => parsed with { DelaySeconds = Number(option, Next(), 1, 600) },
                 "--port" => parsed with { Port = (int)Number(option, Next(), 0, 65535) },
                 "--out" => parsed with { Out = Next() },
@@ -106,6 +111,9 @@ internal sealed record CommandLine
                 throw new FormatException("--delay and --three each add a third cluster. Use one of them."),
             { DelaySeconds: not null, Script: not null } =>
                 throw new FormatException("--delay does not apply to --script. Set year.delaySeconds in the scenario file."),
+            { PhoneHost: not null, Phones: null } => throw new FormatException("--phone-host needs --phones."),
+            { PhoneHost: { } host } when Uri.CheckHostName(host) == UriHostNameType.Unknown =>
+                throw new FormatException($"--phone-host: '{host}' must be a host name or an IP address, without a scheme or a port."),
             _ => parsed,
         };
     }

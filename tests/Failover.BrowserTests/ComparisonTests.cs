@@ -111,10 +111,12 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
         await page.SettleAsync();
         await page.SelectAsync("hang-leader");
-        await Expect(phone.Locator("#prediction h2")).ToHaveTextAsync("Freeze the leader");
-        await phone.Locator("[name=approval]", new PageLocatorOptions { HasText = "0 s" }).ClickAsync();
-        await Expect(phone.Locator("[aria-pressed=true]:visible")).ToHaveTextAsync("0 s");
-        await Expect(page.Approval.Locator(".guesses b")).ToHaveTextAsync(["1", "0", "0", "0"]);
+        await Expect(phone.Locator("#prediction h2")).ToHaveTextAsync("Should a frozen leader be replaced?");
+        await page.Page.Locator("#seconds input[value='60'] + span").ClickAsync();
+        await Expect(phone.Locator("#prediction .asks")).ToHaveTextAsync("Freeze the leader for 60 s");
+        await phone.Locator("[name=answer][value=false]").ClickAsync();
+        await Expect(phone.Locator("[aria-pressed=true]:visible")).ToHaveTextAsync("No");
+        await Expect(page.Page.Locator("#lesson")).ToContainTextAsync("So far: 0 yes, 1 no.");
         await view.ScreenshotAsync("comparison-phone-predict");
         await projector.ScreenshotAsync("comparison-predict");
         Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
@@ -137,8 +139,9 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await Expect(page.Approval.Locator(".plot .vote.approves")).Not.ToHaveCountAsync(0);
         await page.EndFaultAsync();
         await page.SettleAsync();
-        await Expect(phone.Locator("#prediction")).ToContainTextAsync("Not quite. You predicted 0 s.");
-        await Expect(page.Approval.Locator(".result")).ToContainTextAsync("0 of 1 predicted it");
+
+        // The right answer depends on how long the freeze lasted on this machine, so ExperimentTests checks the score.
+        await Expect(phone.Locator("#prediction .score")).ToContainTextAsync("You predicted no.");
         await view.ScreenshotAsync("comparison-phone-score");
 
         await page.Page.GotoAsync($"{_address}/report");

@@ -140,11 +140,16 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
         Assert.All(counted.Skip(1), voter => Assert.Contains(voter, voters));
         Assert.All(counted.Skip(1), voter => Assert.Contains($"{voter} votes for {winner}", titles));
 
+        await Expect(_page.Page.Locator($"#cluster [data-member={winner}] .log .entry")).Not.ToHaveCountAsync(0);
+
         // On a busy machine, a timer can also expire before the fault. The replay rightly omits that campaign.
-        var campaigns = logs[CampaignBegan].Select(line => (DateTimeOffset)heartbeat["At"]! - (DateTimeOffset)line.Event["At"]!).ToArray();
+        // It also omits those that began after the winner had taken office.
+        var elected = (DateTimeOffset)logs[Elected].Single(IsInTerm).Event["At"]!;
+        var campaigns = logs[CampaignBegan].Select(line => (DateTimeOffset)line.Event["At"]!).Where(at => at < elected)
+            .Select(at => (DateTimeOffset)heartbeat["At"]! - at).ToArray();
         Assert.True(
             campaigns.Count(age => age > TimeSpan.Zero && age <= duration) > 1
-            == titles.Count(title => Regex.IsMatch(title, "expires|candidate|tries")) > 1,
+            == titles.Count(title => Regex.IsMatch(title, "expires|candidate|tries|more round")) > 1,
             $"Before the first heartbeat: fault {duration}, campaigns {string.Join(", ", campaigns)}. Replay: {string.Join(" | ", titles)}");
 
         bool IsInTerm((string Member, JsonNode Event) line) => (long)line.Event["RaftTerm"]! == term;

@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Lessons in real time, with two clusters and two phones.</summary>
+/// <summary>Lessons in real time, with two clusters and up to three phones.</summary>
 [Collection<ComparisonProgram>]
 public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison) : IAsyncLifetime
 {
@@ -31,10 +31,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.OpenIdleAsync(address);
         for (var i = 0; i < Phones; i++)
         {
-            // This is the URL in the QR code.
-            var phone = await chromium.OpenAsync(390, height: 844);
-            await phone.Page.GotoAsync($"{comparison.Phones.Address}#{comparison.Phones.Code}");
-            _phones.Add(phone);
+            await JoinAsync();
         }
 
         await Expect(_page.Page.Locator("#phones")).ToContainTextAsync($"{Phones} phones");
@@ -78,8 +75,22 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.EndFaultAsync();
         await FinishAsync("freeze");
 
+        // A tie needs an even number of phones, so the third joins late.
+        await JoinAsync();
+        await _page.SelectAsync("cut-leader");
+        foreach (var (index, phone) in _phones.Index())
+        {
+            await Expect(phone.Page.Locator("#prediction h2")).ToHaveTextAsync("Will there be two leaders?");
+            await phone.Page.Locator("[name=answer]").Nth(Math.Min(index, 1)).ClickAsync();
+        }
+
+        await Expect(_page.Page.Locator("#lesson")).ToContainTextAsync("So far: 1 yes, 2 no.");
+        await InspectAsync("answers");
         await _page.RunAsync("cut-leader", 5);
         await FinishAsync("partition");
+        await Expect(_page.Page.Locator("#about")).ToContainTextAsync("2 of 3 predicted it");
+        await Expect(_phones[2].Page.Locator("#total")).ToHaveTextAsync("Your total: 1 of 1 prediction right");
+        await _phones[0].ScreenshotAsync("lesson-phone-score");
         await _page.RunAsync("flap-leader");
         await FinishAsync("flapping");
         await _page.RunAsync("hang-coordinator");
@@ -201,6 +212,14 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await FreezeUntilAsync(_page.Automatic.Locator(".writes .good"));
         await Expect(_page.Automatic.Locator(".writes")).ToHaveTextAsync(new Regex(@"late writes? rejected\s*0 done twice$"));
         await Expect(_page.Page.Locator("#about")).Not.ToContainTextAsync("No fence");
+    }
+
+    private async Task JoinAsync()
+    {
+        // This is the URL in the QR code.
+        var phone = await chromium.OpenAsync(390, height: 844);
+        await phone.Page.GotoAsync($"{comparison.Phones.Address}#{comparison.Phones.Code}");
+        _phones.Add(phone);
     }
 
     /// <summary>Checks the layout, and records the current snapshot.</summary>

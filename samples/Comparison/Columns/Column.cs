@@ -196,6 +196,9 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
+    /// <summary>Returns the first Raft election after a fault in the period, or null.</summary>
+    public Replay? FindReplay(long from, long until) => ReplayBuilder.Build(Cluster.Names, Raft.Events, Ledger.Spans(), from, until);
+
     /// <summary>Returns a member's current or last process.</summary>
     public ProcessInstance Instance(string name) => _processes[name];
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using TaskDispatch.Records;
 
@@ -8,6 +9,7 @@ namespace Comparison.Columns;
 /// <param name="log">Receives an event for each new promotion request.</param>
 internal sealed class ReportedState(int members, EventLog log)
 {
+    private readonly ConcurrentQueue<long> _requestTimes = new();
     private Healthy? _healthy;
     private Latest? _latest;
 
@@ -69,9 +71,12 @@ internal sealed class ReportedState(int members, EventLog log)
 
         if (Request is { } opened && opened.Number != before?.Number)
         {
+            _requestTimes.Enqueue(now);
             log.Add($"Promotion request {opened.Number} is waiting for an operator");
         }
     }
+
+    public bool HadRequest(long from, long until) => _requestTimes.Any(at => at >= from && at < until);
 
     public void ForgetLastRequest() => LastRequest = null;
 

@@ -184,6 +184,8 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         {
             LacksLateWrite =
                 ShowsFence(experiment) && now - experiment.Ended > LateWriteTime && figures.All(mode => mode.LateWrites == default),
+            Conclusion = Conclusion.Of(experiment, columns, figures),
+            Question = experiment.Question,
         };
 
         // A promotion can still turn out to be false after the next experiment has started.

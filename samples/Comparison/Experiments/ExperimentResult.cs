@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Comparison.Experiments;
 
 /// <summary>A row of the results.</summary>
@@ -19,4 +21,41 @@ internal sealed record ExperimentResult(
 
     /// <summary>Whether something other than the fault, usually load on the machine, affected the result.</summary>
     public bool IsDisturbed => Modes.Any(mode => mode.IsDisturbed);
+
+    /// <summary>What the experiment showed, or null while that is open.</summary>
+    public Conclusion? Conclusion { get; init; }
+
+    /// <summary>The phones' predictions, or null. They contain the phones' secrets, so no page receives them.</summary>
+    [JsonIgnore]
+    public Question? Question { get; init; }
+
+    /// <summary>The answer by which yes-or-no predictions are scored, or null if they are not.</summary>
+    public bool? Answer => IsDisturbed ? null : Conclusion?.Answer;
+
+    /// <summary>The score of the class's yes-or-no predictions, or null if there is none.</summary>
+    public Guesses? Guesses => Answer is { } answer && Question?.YesOrNo is { Count: > 0 } answers
+        ? new Guesses(answers.Values.Count(isYes => isYes == answer), answers.Count)
+        : null;
+
+    /// <summary>Returns, for each of a phone's predictions that can be scored, whether it was right.</summary>
+    public IEnumerable<bool> Score(string phone)
+    {
+        if (Question is null)
+        {
+            yield break;
+        }
+
+        if (Answer is { } answer && Question.YesOrNo.TryGetValue(phone, out var isYes))
+        {
+            yield return isYes == answer;
+        }
+
+        foreach (var mode in Modes.Where(mode => mode.Guesses is not null))
+        {
+            if (Question.Answers.TryGetValue((phone, mode.Mode), out var guess))
+            {
+                yield return guess == Guesses.RightFor(mode.WithoutLeaderSeconds);
+            }
+        }
+    }
 }

@@ -9,10 +9,10 @@ internal static class FaultCatalog
         {
             Label = "Crash",
             Asks = "How long will each cluster have no leader?",
+            IsYesOrNo = false,
             Setup = "The leader's process is killed in every cluster at the same time, and restarts after 12 s.",
             Watch = "The process has exited, and the other members can confirm it. Which cluster has a new leader at once, and which " +
                 "one waits for you?",
-            Showed = "A refused connection proves that the process has exited. What did the operator add to that evidence?",
             MaxVacancySeconds = 2.5,
         },
         new(FaultKind.HangLeader, "hang-leader", "Freeze the leader", 5)
@@ -22,8 +22,6 @@ internal static class FaultCatalog
             Setup = "The leader's process is suspended, as in a long GC pause, and then resumes. What can the other members know about it?",
             Watch = "A frozen process looks like a dead host. The automatic cluster waits for the 3 s lease to expire, then promotes. " +
                 "The old leader will return. Do you approve?",
-            Showed = "Promoting can replace a leader that is about to return, and waiting costs downtime. How long must a freeze last " +
-                "to justify a promotion?",
             HasChoice = true,
             MaxVacancySeconds = 5,
         },
@@ -33,18 +31,16 @@ internal static class FaultCatalog
             Asks = "Will there be two leaders?",
             Setup = "The leader loses its connections to the other members. It is healthy, and can still reach the database.",
             Watch = "The leader works until its lease expires. Then it stops, because it cannot know whether it has been replaced.",
-            Showed = "No. The old leader stopped before the next one started: the terms in the timeline never overlap.",
             HasChoice = true,
             MaxVacancySeconds = 3,
         },
         new(FaultKind.FlapLeader, "flap-leader", "Cause flapping", 18)
         {
             Label = "Flapping",
-            Asks = "Which cluster keeps its original leader?",
+            Asks = "Will the automatic cluster fail over every time?",
             Setup = "An unstable network partitions the current leader for 4 s, three times in a row.",
             Watch = "Automatic promotion fails over every time, unless a limit stops it. With approval, the leader stays the same if " +
                 "you wait.",
-            Showed = "Repeated failovers indicate a problem that another promotion will not fix. A limit hands that case to an operator.",
         },
         new(FaultKind.HangCoordinator, "hang-coordinator", "Freeze the coordinator", 6)
         {
@@ -54,7 +50,6 @@ internal static class FaultCatalog
             Asks = "Does losing the coordinator interrupt the work?",
             Setup = "The coordinator is the member that monitors the others and promotes leaders. Its process is suspended for 6 s.",
             Watch = "The other two members elect a new coordinator with the Raft algorithm. Watch the Raft term and the leader's term.",
-            Showed = "No. The members elected a new coordinator before the lease expired. Raft's term rose, and the application's did not.",
             MaxVacancySeconds = 0,
         },
         new(FaultKind.KillCoordinator, "kill-coordinator", "Kill the coordinator", 6)
@@ -65,7 +60,6 @@ internal static class FaultCatalog
             Asks = "Must an election wait for a timeout?",
             Setup = "The coordinator's process is killed for 6 s. Unlike a frozen process, it refuses connections.",
             Watch = "The other two members elect a new coordinator before the leader's lease expires, so no leadership should change.",
-            Showed = "No. A refused connection proves the crash, so the members skip the timer and the pre-vote. The work continued.",
             MaxVacancySeconds = 0,
         },
         new(FaultKind.LoseMajority, "lose-majority", "Lose the majority", 8)
@@ -74,7 +68,6 @@ internal static class FaultCatalog
             Asks = "Can a healthy leader work on its own?",
             Setup = "Both other members are killed. One restarts after 8 s, and the other when the work has resumed.",
             Watch = "One of three members is no majority, so nobody can renew the lease or promote a leader, not even an operator.",
-            Showed = "No. It cannot know whether the others have replaced it, so it stops. Two of three members were enough to resume.",
         },
         new(FaultKind.StopLeader, "stop-leader", "Stop the leader gracefully", 6)
         {
@@ -83,15 +76,13 @@ internal static class FaultCatalog
             Setup = "The leader is asked to stop, as in a deployment, and restarts 6 s after it has exited.",
             Watch = "The leader finishes its work and releases the leadership. The automatic cluster loses almost no time. The other " +
                 "still needs approval.",
-            Showed = "Yes, because stopping a process does not choose its successor. An operator avoids the request by handing over first.",
             MaxVacancySeconds = 2,
         },
         new(FaultKind.HangWriting, "hang-writing", "Freeze the leader in a write", 15)
         {
-            Asks = "Can a lock replace the fence?",
+            Asks = "Can the successor work despite the lock?",
             Setup = "The leader is suspended while it holds the database's write lock.",
             Watch = "The successor cannot write, because the frozen process still holds the database lock. Watch the throughput.",
-            Showed = "No. A lock blocks the successor for as long as its holder is frozen. That is why fencing compares terms instead.",
             HasChoice = true,
             MaxVacancySeconds = 5,
         },
@@ -100,7 +91,6 @@ internal static class FaultCatalog
             Asks = "Does a handover need approval?",
             Setup = "An operator hands the leadership over to another member. Then the old leader is asked to stop.",
             Watch = "The handover names the successor before the process stops, so no cluster opens a request.",
-            Showed = "No. An operator's handover counts as the approval, so planned maintenance causes almost no downtime.",
             MaxVacancySeconds = 2,
         },
         new(FaultKind.LossyLinks, "lossy-links", "Add packet loss", 8)
@@ -108,14 +98,12 @@ internal static class FaultCatalog
             Asks = "Does packet loss cause a failover?",
             Setup = "For 8 s, the leader's links lose about one packet in seven.",
             Watch = "A lost packet is retransmitted after 200 ms. The lease is long enough for several retransmissions.",
-            Showed = "The leader stays as long as one renewal succeeds within each lease. A shorter lease would tolerate less loss.",
         },
         new(FaultKind.SlowLinks, "slow-links", "Add latency", 8)
         {
             Asks = "Does a slow network cause a failover?",
             Setup = "For 8 s, every message on the leader's links is delayed by 15 ms.",
             Watch = "Lease renewals arrive 15 ms later, but still in time, so no leadership should change.",
-            Showed = "No. The added latency is far below the lease of 3 s.",
             MaxVacancySeconds = 0,
         },
         new(FaultKind.OverloadLeader, "overload-leader", "Overload the leader", 6)
@@ -123,15 +111,13 @@ internal static class FaultCatalog
             Asks = "Is a slow leader replaced?",
             Setup = "For 6 s, the leader gets only a tenth of its CPU time.",
             Watch = "The work slows down, but the leader still renews its lease in time.",
-            Showed = "No. A lease detects a leader that has stopped, not one that is slow.",
             MaxVacancySeconds = 0,
         },
         new(FaultKind.RestartAll, "restart-all", "Restart all members", 1)
         {
-            Asks = "What survives a power failure?",
+            Asks = "Does a power failure lose tasks?",
             Setup = "All members are killed at the same time, and restart after 1 s.",
             Watch = "The members restart, read their Raft logs from disk and elect a coordinator.",
-            Showed = "The term and all acknowledged tasks are on disk, so the work continues where it stopped.",
         },
     ];
 

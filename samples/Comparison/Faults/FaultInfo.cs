@@ -27,8 +27,8 @@ internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, doubl
     /// <summary>What to watch for while the fault is active.</summary>
     public required string Watch { get; init; }
 
-    /// <summary>The conclusion shown afterwards.</summary>
-    public required string Showed { get; init; }
+    /// <summary>Whether the answer to <see cref="Asks"/> is yes or no. Otherwise it is each cluster's time without a leader.</summary>
+    public bool IsYesOrNo { get; init; } = true;
 
     /// <summary>Whether the duration matters, so that the page offers a choice.</summary>
     public bool HasChoice { get; init; }

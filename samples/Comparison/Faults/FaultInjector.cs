@@ -8,8 +8,9 @@ namespace Comparison.Faults;
 /// <summary>Injects faults into the real processes and links of one cluster, and removes them again.</summary>
 internal sealed class FaultInjector(Column column)
 {
+    public const int FlapCount = 3;
+
     private const double Loss = 0.15;
-    private const int FlapCount = 3;
 
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(15);
     private static readonly TimeSpan FlapDown = TimeSpan.FromSeconds(4);

@@ -12,7 +12,6 @@ internal static class Surprise
         Asks = "Can you decide from the evidence alone?",
         Setup = "The leader is killed, frozen or partitioned at random. The fault stays hidden until you have decided.",
         Watch = "Is the leader dead, frozen or partitioned? Read the evidence, then approve a successor or wait for the leader to return.",
-        Showed = "A refused connection identifies a crash, but a freeze and a partition produce the same evidence. How sure were you?",
         HasChoice = true,
     };
 

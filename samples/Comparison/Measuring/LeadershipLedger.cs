@@ -105,6 +105,16 @@ internal sealed class LeadershipLedger
         }
     }
 
+    /// <summary>Whether a leader that began in the period did so while its predecessor still held the leadership.</summary>
+    public bool HasOverlap(long from, long until)
+    {
+        lock (_lock)
+        {
+            return _leaderships.Values.Zip(_leaderships.Values.Skip(1))
+                .Any(pair => pair.Second.Began >= from && pair.Second.Began < until && pair.First.LastAct > pair.Second.Began);
+        }
+    }
+
     /// <summary>Returns the leaders' leases, in order.</summary>
     public IReadOnlyList<Lease> Leases()
     {
@@ -153,6 +163,7 @@ internal sealed class LeadershipLedger
                 leadership.Ended ??= line.AtNanoseconds;
                 break;
             case RecordKind.Act when _leaderships.TryGetValue(line.Term!.Value, out var leadership):
+                leadership.LastAct = Math.Max(leadership.LastAct, line.AtNanoseconds);
                 EndFreeze(leadership, line.AtNanoseconds);
                 break;
             case RecordKind.LeaderSeen when line.Leader is not null:
@@ -210,6 +221,9 @@ internal sealed class LeadershipLedger
         public long Began { get; } = began;
 
         public long? Ended { get; set; }
+
+        /// <summary>When it last found that it held the leadership, and wrote.</summary>
+        public long LastAct { get; set; }
 
         public List<(long From, long? To)> Freezes { get; } = [];
     }

@@ -3,7 +3,6 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Text.Json;
 using Comparison.Columns;
-using Comparison.Experiments;
 using Comparison.Serving;
 using TaskDispatch.Records;
 
@@ -43,12 +42,7 @@ internal static class PhoneServer
             return phone is null ? Results.Problem(error, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
         });
         app.MapPost("/vote", async (VoteRequest call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
-        app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(
-            !classroom.HasJoined(call.Phone ?? "") ? StatusCodes.Status403Forbidden
-            : call.Guess is not { } guess || !Enum.IsDefined(guess) || stage.Columns.All(column => column.Mode.Key != call.Mode)
-                ? StatusCodes.Status400BadRequest
-            : stage.TryPredict(call.Key, call.Phone!, call.Mode, guess) ? StatusCodes.Status204NoContent
-            : StatusCodes.Status409Conflict));
+        app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(Predictions.Submit(stage, classroom, call)));
         app.MapGet("/events", async (HttpContext context, string phone) =>
         {
             var stopping = app.Lifetime.ApplicationStopping;
@@ -62,13 +56,18 @@ internal static class PhoneServer
         return app;
     }
 
-    /// <summary>Returns the URL for phones, or null if this machine has no network address.</summary>
-    public static string? Address(WebApplication app)
+    /// <summary>Returns the URL for phones. Without a host it guesses one, and returns null if this machine has no address.</summary>
+    public static string? Address(WebApplication app, string? host)
     {
         var port = new Uri(
             app.Urls.First()
                 .Replace("[::]", "localhost", StringComparison.Ordinal)
                 .Replace("0.0.0.0", "localhost", StringComparison.Ordinal)).Port;
+        if (host is not null)
+        {
+            return new UriBuilder(Uri.UriSchemeHttp, host, port).Uri.GetLeftPart(UriPartial.Authority);
+        }
+
         var own = NetworkInterface.GetAllNetworkInterfaces()
             .Where(network =>
                 network.OperationalStatus == OperationalStatus.Up && network.NetworkInterfaceType != NetworkInterfaceType.Loopback)
@@ -152,43 +151,11 @@ internal static class PhoneServer
         }
     }
 
-    /// <summary>Describes the open question, or else the phone's predictions for the latest experiment.</summary>
-    private static object? DescribePrediction(Stage stage, string phone)
-    {
-        var open = stage.Question;
-        var latest = open is null && stage.Experiments.All is [.., var last] ? last : null;
-        if ((open ?? latest?.Question) is not { } question)
-        {
-            return null;
-        }
-
-        var result = latest is null ? null : stage.Experiments.Results(BootClock.NowNanoseconds).ElementAtOrDefault(latest.Number - 1);
-        return new
-        {
-            IsOpen = open is not null,
-            question.Fault.Key,
-            question.Fault.Title,
-            question.Fault.Setup,
-            Clusters = stage.Columns.Select((column, index) =>
-            {
-                Guess? guess = question.Answers.TryGetValue((phone, column.Mode.Key), out var own) ? own : null;
-                double? seconds = result?.Modes[index] is { Guesses: not null } figures ? figures.WithoutLeaderSeconds : null;
-                return new
-                {
-                    Mode = column.Mode.Key,
-                    column.Mode.Title,
-                    Guess = guess,
-                    WithoutLeaderSeconds = seconds,
-                    IsRight = seconds is not null && guess == Guesses.RightFor(seconds.Value),
-                };
-            }),
-        };
-    }
-
     private static object Describe(Stage stage, Classroom classroom, string phone) => new
     {
         classroom.Present,
-        Prediction = DescribePrediction(stage, phone),
+        Prediction = Predictions.Describe(stage, phone),
+        Total = Predictions.TotalOf(stage, phone),
         IsSecret = stage.Experiments.FindSecret(BootClock.NowNanoseconds) is not null,
         Columns = stage.Columns.Select(column =>
         {

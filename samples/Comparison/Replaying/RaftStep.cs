@@ -17,4 +17,5 @@ internal enum RaftStep
     Resigned = 4068,
     VictoryDiscarded = 4069,
     FalseAlarm = 4070,
+    State = 4071,
 }

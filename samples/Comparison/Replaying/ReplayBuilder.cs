@@ -4,29 +4,17 @@ using static Comparison.Replaying.ReplayFrame;
 namespace Comparison.Replaying;
 
 /// <summary>Turns the events that the members logged into the frames of a replay.</summary>
-internal sealed class ReplayBuilder
+internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campaigns, IReadOnlyList<LeaderSpan> leaders, long failedAt)
 {
     private readonly SortedDictionary<string, Node> _nodes = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Campaign> _campaigns = [];
+    private readonly Dictionary<string, Campaign> _current = [];
     private readonly Dictionary<(string Voter, long RaftTerm), string> _votedFor = [];
     private readonly List<ReplayFrame> _frames = [];
-    private readonly IReadOnlyList<LeaderSpan> _leaders;
-    private readonly long _failedAt;
+
+    /// <summary>The campaigns that the last frame summarizes; empty if it is another kind of frame.</summary>
+    private List<Campaign> _folded = [];
     private Campaign? _latest;
-    private Campaign? _won;
     private int _rounds;
-    private int _repeats;
-
-    private ReplayBuilder(IEnumerable<string> members, MemberEvent elected, IReadOnlyList<LeaderSpan> leaders, long failedAt)
-    {
-        (_leaders, _failedAt) = (leaders, failedAt);
-        foreach (var name in members)
-        {
-            _nodes[name] = new Node(name, name == elected.Member ? "coordinator" : "follower", elected.RaftTerm);
-        }
-
-        Add(ReplayText.Before(elected), elected with { At = failedAt - 1 }, ToOthers(elected.Member, "heartbeat", "Heartbeat"));
-    }
 
     /// <summary>Returns the first election that was completed after a fault in a period, or null if there was none.</summary>
     /// <param name="members">The names of the members.</param>
@@ -45,22 +33,55 @@ internal sealed class ReplayBuilder
             return null;
         }
 
-        var builder = new ReplayBuilder(members, before, leaders, failure.At);
-        for (var i = 0; i < events.Length; i++)
+        foreach (var (end, heartbeat) in events.Index().Where(step => step.Item.Step == RaftStep.HeartbeatReceived))
         {
-            if (builder.Apply(events[i], events.Skip(i + 1)) is { } replay)
+            var campaigns = Campaign.FindAll(events[..end]);
+            if (campaigns.Find(campaign => campaign.WonTerm == heartbeat.RaftTerm) is not { Outcome: "Won" } won)
             {
-                return replay;
+                continue;
             }
+
+            var builder = new ReplayBuilder(new RecordedStates(events, before.RaftTerm), campaigns, leaders, failure.At);
+            builder.Begin(members, history.TakeWhile(step => step.At < failure.At).ToLookup(step => step.Member), before);
+
+            // The election is decided when the winner takes office, so a rival's later requests are left out.
+            var elected = Array.FindIndex(events, step => step.Step == RaftStep.Elected && step.RaftTerm == won.WonTerm);
+            MemberEvent[] shown = [.. events[..end].Where((step, index) => index <= elected || step.Step == RaftStep.Fault)];
+            foreach (var step in shown)
+            {
+                builder.Apply(step);
+            }
+
+            builder.End(won, heartbeat);
+            var hadTimerOrPreVote = shown.Any(step => step.IsPreVote || step["Trigger"] == "Timeout");
+            var beganWithCrash = campaigns[0].Began["Trigger"] == "Crashed";
+            return new Replay(won.Began.Member, heartbeat.RaftTerm, builder._frames, beganWithCrash, hadTimerOrPreVote);
         }
 
         return null;
     }
 
-    /// <summary>Applies an event, and returns the replay if that completes the election.</summary>
-    private Replay? Apply(MemberEvent step, IEnumerable<MemberEvent> later)
+    private void Begin(IEnumerable<string> members, ILookup<string, MemberEvent> earlier, MemberEvent elected)
     {
-        var campaign = _campaigns.GetValueOrDefault(step.Member);
+        foreach (var name in members)
+        {
+            var term = earlier[name].Where(StatesOwnTerm).Select(step => step.RaftTerm).DefaultIfEmpty().Max();
+            _nodes[name] = new Node(name, name == elected.Member ? "coordinator" : "follower", term);
+        }
+
+        Add(ReplayText.Before(elected), elected with { At = failedAt - 1 }, ToOthers(elected.Member, "heartbeat", "Heartbeat"));
+    }
+
+    private static bool StatesOwnTerm(MemberEvent step) => step.Step is RaftStep.State or RaftStep.Elected or RaftStep.HeartbeatReceived;
+
+    private void Apply(MemberEvent step)
+    {
+        if (StatesOwnTerm(step))
+        {
+            RaiseTerm(step.Member, step.RaftTerm);
+        }
+
+        var campaign = _current.GetValueOrDefault(step.Member);
         switch (step.Step)
         {
             case RaftStep.Fault:
@@ -71,103 +92,120 @@ internal sealed class ReplayBuilder
                 Add(ReplayText.Gone(step), step);
                 break;
             case RaftStep.CampaignBegan:
-                OnCampaign(step, later);
+                OnCampaign(step, campaigns[_rounds++]);
                 break;
-            case RaftStep.RoundBegan when campaign is { IsRepeat: false }:
+            case RaftStep.RoundBegan when campaign is { IsFolded: false }:
                 OnRound(step, campaign);
                 break;
             case RaftStep.Voted:
-                Update(step.Member, node => node with { RaftTerm = step.Number("VoterTerm") });
-                if (!step.IsPreVote && step["Result"] == "Granted")
-                {
-                    _votedFor[(step.Member, step.RaftTerm)] = step["Candidate"];
-                }
-
+                OnVoted(step, campaign);
                 break;
-            case RaftStep.Answered when campaign is { IsRepeat: false, IsCounting: true } && campaign.Votes!.IsPreVote == step.IsPreVote:
+            case RaftStep.Answered when campaign is { IsCounting: true, Votes: { } votes }
+                && (votes.IsPreVote, votes.RaftTerm) == (step.IsPreVote, step.RaftTerm):
                 OnAnswer(step, campaign);
                 break;
-            case RaftStep.RoundEnded when campaign is { IsRepeat: false, IsCounting: true }:
+            case RaftStep.RoundEnded when campaign is { IsCounting: true }:
                 OnResult(step, campaign);
                 break;
-            case RaftStep.Elected when campaign is not null:
-                _won = _latest = campaign;
-                Update(step.Member, node => node with { Role = "coordinator", RaftTerm = step.RaftTerm, Note = "Elected" });
-                Add(ReplayText.Elected(step), step);
+            case RaftStep.Elected when campaign is { Votes: { } votes }:
+                _latest = campaign;
+                campaign.Votes = votes with { Granted = [step.Member, .. votes.Granted], IsOwnPending = false };
+                SetRole(step.Member, "coordinator", "Elected");
+                Add(ReplayText.Elected(step, campaign.Votes, _nodes.Count), step);
+                break;
+            case RaftStep.VictoryDiscarded or RaftStep.FalseAlarm when campaign is { IsFolded: true }:
                 break;
             case RaftStep.Resigned or RaftStep.VictoryDiscarded or RaftStep.FalseAlarm:
-                Update(step.Member, node => node with { Role = "follower", Note = "" });
+                SetRole(step.Member, "follower");
                 Add(ReplayText.Setback(step), step);
                 break;
-            case RaftStep.HeartbeatReceived when _won is { Votes: { } votes } && _nodes[votes.Candidate].RaftTerm == step.RaftTerm:
-                // A rival may have begun a round after the election was decided.
-                _latest = _won;
-                Update(step.Member, node => node with { Role = "follower", RaftTerm = step.RaftTerm });
-                Add(ReplayText.Heartbeat(step), step, new Message(votes.Candidate, step.Member, "heartbeat", "First heartbeat"));
-                foreach (var voter in votes.Granted.Skip(1))
-                {
-                    Update(voter, node => node with { Note = $"Voted for {votes.Candidate}" });
-                }
+        }
+    }
 
-                Add(ReplayText.Why(_won.Began, _won.Round, votes, _nodes.Count), step with { Member = votes.Candidate }, Grants(votes));
-                return new Replay(votes.Candidate, step.RaftTerm, _frames);
+    private void End(Campaign won, MemberEvent heartbeat)
+    {
+        var votes = won.Votes!;
+        RaiseTerm(heartbeat.Member, heartbeat.RaftTerm);
+        SetRole(heartbeat.Member, "follower");
+        foreach (var voter in votes.Granted.Skip(1))
+        {
+            Update(voter, node => node with { Note = $"Voted for {votes.Candidate}" });
         }
 
-        return null;
+        Add(ReplayText.Heartbeat(heartbeat), heartbeat, new Message(votes.Candidate, heartbeat.Member, "heartbeat", "First heartbeat"));
+        Add(ReplayText.Why(won, _nodes.Count), heartbeat with { Member = votes.Candidate }, Grants(votes));
     }
 
     private void OnFault(MemberEvent step)
     {
         var (was, state) = (_nodes[step.Member].Fault, step["State"] is { Length: > 0 } fault ? fault : null);
-        Update(step.Member, node => node with { Fault = state, Role = was == "down" ? "follower" : node.Role, Note = "" });
+        if (was == "down")
+        {
+            SetRole(step.Member, "follower");
+        }
+
+        Update(step.Member, node => node with { Fault = state, Note = "" });
         Add(ReplayText.Fault(step, was, _nodes[step.Member].Role == "coordinator", _nodes.Values.Count(node => node.Fault is null)), step);
     }
 
-    /// <summary>A member without a majority campaigns ten times a second, so its repeated failures become one frame.</summary>
-    private void OnCampaign(MemberEvent step, IEnumerable<MemberEvent> later)
+    private void OnCampaign(MemberEvent step, Campaign campaign)
     {
-        var ending = later.Where(next => next.Member == step.Member)
-            .TakeWhile(next => next.Step != RaftStep.CampaignBegan)
-            .LastOrDefault(next => next.Step == RaftStep.RoundEnded);
-        var previous = _campaigns.GetValueOrDefault(step.Member);
-        var lacksMajority = ending?["Outcome"] == "NoMajority";
-        var campaign = _latest = _campaigns[step.Member] = new Campaign(step, ++_rounds, lacksMajority)
+        _latest = _current[step.Member] = campaign;
+        if (!campaign.IsFolded)
         {
-            IsRepeat = lacksMajority && previous is { LacksMajority: true },
-        };
-        if (campaign.IsRepeat)
-        {
-            campaign.Votes = previous!.Votes;
-            var repeats = _repeats + 1;
-            if (_repeats > 0)
-            {
-                _frames.RemoveAt(_frames.Count - 1);
-            }
-
-            Add(ReplayText.Repeats(step, repeats), step);
-            _repeats = repeats;
+            SetRole(step.Member, "candidate");
+            Add(ReplayText.Campaign(step), step);
             return;
         }
 
-        Update(step.Member, node => node with { Role = "candidate", RaftTerm = Math.Max(node.RaftTerm, step.RaftTerm - 1), Note = "" });
-        Add(ReplayText.Campaign(step), step);
+        if (_folded.Count > 0)
+        {
+            _frames.RemoveAt(_frames.Count - 1);
+        }
+
+        List<Campaign> folded = [.. _folded, campaign];
+        SetRole(step.Member, "follower", "Not elected");
+        Add(ReplayText.Repeats(folded), step);
+        _folded = folded;
     }
 
     private void OnRound(MemberEvent step, Campaign campaign)
     {
-        var skipsPreVote = !step.IsPreVote && campaign.Votes is null;
+        var skipsPreVote = campaign.Votes is null;
         (_latest, campaign.IsCounting) = (campaign, true);
-        campaign.Votes = new Count(step.Member, step.IsPreVote, step.Number("Quorum"), Granted: [step.Member], Denied: []);
-        if (!step.IsPreVote && _votedFor.TryGetValue((step.Member, step.RaftTerm), out var rival))
+        campaign.Votes = new Count(step.Member, step.RaftTerm, step.IsPreVote, step.Number("Quorum"), Granted: [], Denied: []);
+        if (step.IsPreVote)
         {
-            // A candidate's own vote counts only when it takes office, which it cannot do after voting for a rival.
-            campaign.Votes = campaign.Votes with { Granted = [] };
+            campaign.Votes = campaign.Votes with { Granted = [step.Member] };
+            SetRole(step.Member, "candidate", "Would vote for itself");
+            Add(ReplayText.PreVoteRequest(step), step, ToOthers(step.Member, "request", "Would you?"));
+        }
+        else if (_votedFor.TryGetValue((step.Member, step.RaftTerm), out var rival))
+        {
             Add(ReplayText.LateRequest(step, rival), step, ToOthers(step.Member, "request", "Vote for me"));
+        }
+        else
+        {
+            campaign.Votes = campaign.Votes with { IsOwnPending = true };
+            Update(step.Member, node => node with { Role = "candidate", PendingTerm = step.RaftTerm, Note = "Own vote pending" });
+            Add(ReplayText.VoteRequest(step, skipsPreVote), step, ToOthers(step.Member, "request", "Vote for me"));
+        }
+    }
+
+    private void OnVoted(MemberEvent step, Campaign? own)
+    {
+        RaiseTerm(step.Member, step.Number("VoterTerm"));
+        if (step.IsPreVote || step["Result"] != "Granted")
+        {
             return;
         }
 
-        Update(step.Member, node => node with { Note = step.IsPreVote ? "Would vote for itself" : "Votes for itself" });
-        Add(ReplayText.Request(step, skipsPreVote), step, ToOthers(step.Member, "request", step.IsPreVote ? "Would you?" : "Vote for me"));
+        _votedFor[(step.Member, step.RaftTerm)] = step["Candidate"];
+        Update(step.Member, node => node with { PendingTerm = null, Note = $"Votes for {step["Candidate"]}" });
+        if (own?.Votes is { IsOwnPending: true } votes && votes.RaftTerm <= step.RaftTerm)
+        {
+            own.Votes = votes with { IsOwnPending = false };
+        }
     }
 
     private void OnAnswer(MemberEvent step, Campaign campaign)
@@ -180,25 +218,29 @@ internal sealed class ReplayBuilder
         var (voter, isGranted, votes) = (step["Voter"], step["Result"] == "Granted", campaign.Votes!);
         _latest = campaign;
         campaign.Votes = isGranted ? votes with { Granted = [.. votes.Granted, voter] } : votes with { Denied = [.. votes.Denied, voter] };
-        var verb = !isGranted ? "Rejects" : step.IsPreVote ? "Would vote for" : "Votes for";
         var isRival = _nodes[voter].Role == "candidate";
-        Update(voter, node => isRival && step.IsPreVote ? node : node with { Note = $"{verb} {step.Member}" });
+        if (isGranted && !step.IsPreVote)
+        {
+            SetRole(voter, "follower", $"Votes for {step.Member}");
+        }
+        else if (!isRival)
+        {
+            Update(voter, node => node with { Note = $"{(isGranted ? "Would vote for" : "Rejects")} {step.Member}" });
+        }
+
         Add(ReplayText.Answer(step, isRival), step with { Member = voter }, Answer(voter, votes, isGranted ? "yes" : "no"));
     }
 
     private void OnResult(MemberEvent step, Campaign campaign)
     {
         (_latest, campaign.IsCounting) = (campaign, false);
-        if (step["Outcome"] == "Won")
+        var votes = campaign.Votes!;
+        if (step["Outcome"] != "Won" || !(votes.IsPreVote || votes.IsOwnPending))
         {
-            campaign.Votes = campaign.Votes! with { Granted = step["GrantedBy"].Split(", ") };
-        }
-        else
-        {
-            Update(step.Member, node => node with { Role = "follower", Note = "Not elected" });
+            SetRole(step.Member, "follower", "Not elected");
         }
 
-        Add(ReplayText.Result(step, campaign.Votes!.Granted.Count, _nodes.Count), step, Grants(campaign.Votes));
+        Add(ReplayText.Result(step, votes, _nodes.Count), step, Grants(votes));
     }
 
     private static Message Answer(string voter, Count votes, string answer) =>
@@ -212,31 +254,25 @@ internal sealed class ReplayBuilder
 
     private void Update(string member, Func<Node, Node> change) => _nodes[member] = change(_nodes[member]);
 
+    private void RaiseTerm(string member, long term) => Update(member, node => node with { RaftTerm = Math.Max(node.RaftTerm, term) });
+
+    private void SetRole(string member, string role, string note = "") =>
+        Update(member, node => node with { Role = role, Note = note, PendingTerm = null });
+
     private void Add(ReplayFrame frame, MemberEvent step, params Message[] messages)
     {
-        var leader = _leaders.LastOrDefault(span => span.Began <= step.At);
-        _repeats = 0;
+        var leader = leaders.LastOrDefault(span => span.Began <= step.At);
+        _folded = [];
         _frames.Add(frame with
         {
-            Milliseconds = step.At < _failedAt ? null : (step.At - _failedAt) / 1e6,
+            Milliseconds = step.At < failedAt ? null : (step.At - failedAt) / 1e6,
             Round = _latest?.Round ?? 0,
             Actor = step.Member,
-            Nodes = [.. _nodes.Values],
+            Nodes = [.. _nodes.Values.Select(node => states.Complete(node, step.At))],
             Messages = messages,
             Votes = _latest?.Votes,
             Leader = leader is null || leader.Ended <= step.At ? null : leader.Instance.Member,
             Term = leader?.Term ?? 0,
         });
-    }
-
-    /// <summary>One member's attempt to be elected: an optional pre-vote, and then a vote.</summary>
-    private sealed record Campaign(MemberEvent Began, int Round, bool LacksMajority)
-    {
-        public bool IsRepeat { get; init; }
-
-        /// <summary>Whether answers still count. Those that arrive after the result are not shown.</summary>
-        public bool IsCounting { get; set; }
-
-        public Count? Votes { get; set; }
     }
 }

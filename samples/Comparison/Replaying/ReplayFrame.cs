@@ -31,15 +31,33 @@ internal sealed record ReplayFrame(string Phase, string Title, string Text)
     /// <summary>A member.</summary>
     /// <param name="Name">Its name.</param>
     /// <param name="Role"><c>follower</c>, <c>candidate</c> or <c>coordinator</c>.</param>
-    /// <param name="RaftTerm">The latest Raft term that it knows.</param>
+    /// <param name="RaftTerm">The latest Raft term that it has recorded, or 0.</param>
     /// <param name="Fault">The fault that is applied to it, or null.</param>
     /// <param name="Note">Its latest action, such as its vote.</param>
-    internal sealed record Node(string Name, string Role, long RaftTerm, string? Fault = null, string Note = "");
+    internal sealed record Node(string Name, string Role, long RaftTerm, string? Fault = null, string Note = "")
+    {
+        /// <summary>The Raft term that it is asking votes for, and stores only when it takes office. Null for other members.</summary>
+        public long? PendingTerm { get; init; }
+
+        /// <summary>Its election timer, or null if none is running or recorded.</summary>
+        public ElectionTimer? Timer { get; init; }
+
+        /// <summary>The last entry of its log, or null if that is not recorded.</summary>
+        public LastEntry? Log { get; init; }
+    }
+
+    internal sealed record ElectionTimer(long RemainingMs, long TimeoutMs);
+
+    internal sealed record LastEntry(long Index, long RaftTerm);
 
     /// <summary>An arrow. Its kind is <c>heartbeat</c>, <c>request</c>, <c>yes</c> or <c>no</c>.</summary>
     internal sealed record Message(string From, string To, string Kind, string Label);
 
     /// <summary>The members that have granted and denied a candidate's request so far.</summary>
     internal sealed record Count(
-        string Candidate, bool IsPreVote, long Needed, IReadOnlyList<string> Granted, IReadOnlyList<string> Denied);
+        string Candidate, long RaftTerm, bool IsPreVote, long Needed, IReadOnlyList<string> Granted, IReadOnlyList<string> Denied)
+    {
+        /// <summary>Whether the candidate can still vote for itself. That vote joins <see cref="Granted"/> when it takes office.</summary>
+        public bool IsOwnPending { get; init; }
+    }
 }

@@ -6,15 +6,18 @@ internal static class ReplayText
     public static ReplayFrame Before(MemberEvent elected) => new(
         "Before",
         $"{elected.Member} is the coordinator",
-        "The members elect one coordinator, which renews the leases and promotes the application’s leader. It sends heartbeats, " +
-        "short messages that prove that it is alive.");
+        "The members elect one coordinator, which Raft calls the leader. It renews the leases, promotes the application’s leader, and " +
+        "sends heartbeats that reset the others’ timers.");
 
     public static ReplayFrame Fault(MemberEvent step, string? was, bool isCoordinator, int healthy)
     {
         var member = step.Member;
-        var effect = healthy < 2 ? "Fewer than two members are left, so there is no majority."
-            : isCoordinator ? "Its heartbeats stop. The others do not know yet: each has a timer that every heartbeat had reset."
-            : "It is not the coordinator, so this alone causes no election.";
+        var effect = (healthy, isCoordinator) switch
+        {
+            ( < 2, _) => "Fewer than two members are left, so there is no majority.",
+            (_, true) => "Its heartbeats stop. The others do not know yet, but their timers keep running, and each has a random length.",
+            _ => "It is not the coordinator, so this alone causes no election.",
+        };
         return step["State"] switch
         {
             "" => new("Repair", $"{member} {(was == "down" ? "is restarted" : "is back")}", "It can vote again once it has reconnected."),
@@ -44,28 +47,33 @@ internal static class ReplayText
             ? new(
                 "Detection",
                 $"The timer of {member} expires",
-                $"No heartbeat has arrived for {step["SilenceMs"]} ms. The timers are random, so one usually expires first. " +
-                $"{member} {Candidate}")
+                $"No heartbeat has arrived for {step["SilenceMs"]} ms. {member} {Candidate}")
             : new("Detection", $"{member} becomes a candidate", $"{member} knows of no coordinator, and it is its turn. It {Candidate}");
     }
 
-    public static ReplayFrame Repeats(MemberEvent step, int count) => new(
-        "Retry",
-        $"{step.Member} tries {(count == 1 ? "once more" : $"{count} more times")}, without a majority",
-        $"Nobody answers, and one vote is not enough. {step.Member} cannot know whether the others are dead, or have elected a " +
-        "coordinator without it.");
+    public static ReplayFrame Repeats(IReadOnlyList<Campaign> folded)
+    {
+        var rounds = folded.Count == 1 ? "One more round fails" : $"{folded.Count} more rounds fail";
+        return folded.All(campaign => campaign.Outcome == "NoMajority")
+            ? new(
+                "Retry",
+                $"{rounds} without a majority",
+                "Nobody answers, and one vote is not enough. A member cannot know whether the others are dead, or have elected a " +
+                "coordinator without it.")
+            : new("Retry", rounds, "A round fails if it is rejected or unanswered, or if its candidate acts too late.");
+    }
 
-    public static ReplayFrame Request(MemberEvent step, bool skipsPreVote) => step.IsPreVote
-        ? new(
-            "Pre-vote",
-            $"{step.Member} asks: would you vote for me?",
-            "This pre-vote is a trial that changes nothing. It keeps a member with a bad connection from replacing a coordinator that " +
-            "the others can still reach.")
-        : new(
-            "Vote",
-            $"{step.Member} asks for votes in Raft term {step.RaftTerm}",
-            $"Raft numbers its elections with terms, and each member has one vote per term. {step.Member} votes for itself." +
-            (skipsPreVote ? " It skips the pre-vote, a trial round that checks whether the coordinator is really gone." : ""));
+    public static ReplayFrame PreVoteRequest(MemberEvent step) => new(
+        "Pre-vote",
+        $"{step.Member} asks: would you vote for me?",
+        "This pre-vote is a trial that changes nothing. It keeps a member with a bad connection from replacing a coordinator that " +
+        "the others can still reach.");
+
+    public static ReplayFrame VoteRequest(MemberEvent step, bool skipsPreVote) => new(
+        "Vote",
+        $"{step.Member} asks for votes in Raft term {step.RaftTerm}{(skipsPreVote ? ", with no pre-vote" : "")}",
+        "Each member has one vote per term. In the Raft paper, a candidate raises its term and votes for itself first; here both stay " +
+        "pending until it takes office.");
 
     public static ReplayFrame LateRequest(MemberEvent step, string rival) => new(
         "Vote",
@@ -77,7 +85,7 @@ internal static class ReplayText
         var (candidate, voter, phase) = (step.Member, step["Voter"], step.IsPreVote ? "Pre-vote" : "Vote");
         if (step["Result"] == "Granted")
         {
-            var log = $"and {candidate} knows every decision that {voter} has recorded";
+            var log = $"and the log of {candidate} is at least as up to date as its own";
             var why = isRival ? "gives up its own candidacy" : $"still has its vote for Raft term {step.RaftTerm}";
             return step.IsPreVote
                 ? new(phase, $"{voter} would vote for {candidate}", $"{voter} has also lost the coordinator, {log}.")
@@ -86,27 +94,27 @@ internal static class ReplayText
 
         return new(phase, $"{voter} {(step.IsPreVote ? "would" : "does")} not vote for {candidate}", step["Result"] switch
         {
-            "CoordinatorAlive" => $"{voter} received a heartbeat recently, so it assumes that the coordinator is still alive.",
+            "CoordinatorAlive" => $"The last heartbeat is too recent for {voter}, so it assumes that the coordinator is still alive.",
             "OwnCampaign" => $"{voter} is a candidate too, and has priority. Each member has only one vote.",
             "AlreadyVoted" => $"{voter} has already used its one vote in Raft term {step.RaftTerm}.",
-            "LogBehind" => $"{voter} has recorded a decision that {candidate} lacks. Electing {candidate} could lose that decision.",
+            "LogBehind" => $"The log of {voter} has an entry that {candidate} lacks. Electing {candidate} could lose that decision.",
             "StaleTerm" => $"{voter} already knows a later Raft term, so the request is out of date.",
             _ => $"{voter} rejected the request, and logged no reason.",
         });
     }
 
-    public static ReplayFrame Result(MemberEvent step, int votes, int members)
+    public static ReplayFrame Result(MemberEvent step, ReplayFrame.Count votes, int members)
     {
-        var (member, count) = (step.Member, $"{votes} of {members}");
+        var (member, count) = (step.Member, $"{votes.Granted.Count + (votes.IsOwnPending ? 1 : 0)} of {members}");
         return step["Outcome"] switch
         {
             "Won" when step.IsPreVote =>
                 new("Pre-vote", $"{count} would vote for {member}", $"That is more than half, so {member} can start the real vote."),
-            "Won" => new(
+            "Won" when votes.IsOwnPending => new(
                 "Majority",
-                $"{member} has a majority: {count} votes",
-                "A majority is more than half of all members, including those that have failed. Each has one vote, so no other " +
-                $"candidate can win Raft term {step.RaftTerm}."),
+                $"With its own vote, {member} would have {count}",
+                $"A majority is more than half of all members, including those that have failed. {member} must still cast its own vote."),
+            "Won" => new("No majority", $"{member} cannot take office", $"{member} has given its own vote to a rival."),
             var outcome => new(
                 "No majority",
                 $"{member} has no majority: {count}",
@@ -115,11 +123,11 @@ internal static class ReplayText
         };
     }
 
-    public static ReplayFrame Elected(MemberEvent step) => new(
+    public static ReplayFrame Elected(MemberEvent step, ReplayFrame.Count votes, int members) => new(
         "New term",
         $"{step.Member} is the coordinator in Raft term {step.RaftTerm}",
-        "The higher Raft term makes the old coordinator obsolete, even if it returns. The application’s term is a separate number, " +
-        "which changes only when a leader is promoted.");
+        $"{step.Member} stores the term and its own vote. With {votes.Granted.Count} of {members} votes cast for it, nobody else can win " +
+        "this term. The application’s term is a separate number.");
 
     public static ReplayFrame Setback(MemberEvent step) => (step.Step, step["Reason"]) switch
     {
@@ -127,7 +135,7 @@ internal static class ReplayText
             new("Retry", $"{step["Coordinator"]} responds again", $"It was a false alarm, so {step.Member} is no longer a candidate."),
         (RaftStep.VictoryDiscarded, _) => new(
             "Retry",
-            $"{step.Member} discards its majority",
+            $"{step.Member} does not take office",
             $"{step.Member} took too long to act on the result, or a newer message arrived first. To be safe, it needs a new vote."),
         (_, var reason) => new("Detection", $"{step.Member} steps down as the coordinator", reason switch
         {
@@ -143,20 +151,19 @@ internal static class ReplayText
         $"{step.Member} receives the first heartbeat",
         $"{step.Member} now follows {step["Coordinator"]} and resets its timer. The election is over, and leases are renewed again.");
 
-    /// <param name="began">The start of the winning campaign.</param>
-    /// <param name="round">Its number among the campaigns of all members.</param>
-    /// <param name="votes">Its votes.</param>
-    /// <param name="members">The number of members.</param>
-    public static ReplayFrame Why(MemberEvent began, int round, ReplayFrame.Count votes, int members)
+    public static ReplayFrame Why(Campaign won, int members)
     {
-        var start = round > 1 ? $"It asked in round {round}, and no earlier round produced a coordinator."
-            : began["Trigger"] == "Timeout" ? "Its timer expired first, so it asked first."
-            : "Its turn came first, so it asked first.";
-        var voters = string.Join(" and ", votes.Granted.Skip(1));
+        var votes = won.Votes!;
+        var start = (won.Round, won.Began["Trigger"]) switch
+        {
+            ( > 1, _) => $"It asked in round {won.Round}, and no earlier round ended with a heartbeat.",
+            (_, "Timeout") => "It was the first to campaign when its timer expired.",
+            _ => "Its turn came first, so it asked first.",
+        };
         return new(
             "Result",
             $"Why {votes.Candidate} won",
-            $"{start} Its records were up to date, so {voters} voted for it. With its own vote, that is {votes.Granted.Count} of " +
-            $"{members}: a majority.");
+            $"{start} Its log was up to date, so {string.Join(" and ", votes.Granted.Skip(1))} voted for it. With its own vote, that is " +
+            $"{votes.Granted.Count} of {members}: a majority.");
     }
 }

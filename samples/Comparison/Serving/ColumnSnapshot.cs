@@ -137,9 +137,7 @@ internal sealed record ColumnSnapshot
             Coordinators = live.Coordinators,
             Leases = live.Leases,
             Countdown = secret is null ? Countdown.Of(column, now) : null,
-            Replay = window is null || secret is not null
-                ? null
-                : ReplayBuilder.Build(column.Cluster.Names, column.Raft.Events, column.Ledger.Spans(), window.Experiment.Began, window.End),
+            Replay = window is null || secret is not null ? null : column.FindReplay(window.Experiment.Began, window.End),
             Votes = live.Votes,
             Experiment = window is null ? null : Plot(window.End, window.Seconds),
             IsCovered = isCovered,

@@ -59,10 +59,10 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
 
         var app = PhoneServer.Build(stage, classroom, port);
         await ServeAsync(app, "--phones", port, cancellationToken);
-        stage.PhoneAddress = PhoneServer.Address(app);
+        stage.PhoneAddress = PhoneServer.Address(app, command.PhoneHost);
         var address = stage.PhoneAddress ?? "(this machine has no network address)";
         console.MarkupInterpolated($"Phones can join at [bold]{address}[/], code [bold]{classroom.Code}[/]. ");
-        console.WriteLine("A phone can only predict and vote.");
+        console.WriteLine("If they cannot reach it, name another address with --phone-host.");
         return app;
     }
 

@@ -29,7 +29,6 @@ internal static class PageRoutes
             fault.Asks,
             fault.Setup,
             fault.Watch,
-            fault.Showed,
             fault.Seconds,
             fault.IsInLesson,
             fault.HasChoice,
@@ -50,14 +49,14 @@ internal static class PageRoutes
                 is { } error
                 ? Results.Problem(error, statusCode: StatusCodes.Status409Conflict)
             : Results.Accepted());
-        app.MapPost("/questions/{key}", (string key) =>
+        app.MapPost("/questions/{key}", (string key, FaultRequest call) =>
         {
             if (Find(key) is not { } fault)
             {
                 return Results.NotFound();
             }
 
-            stage.Ask(fault);
+            stage.Ask(fault, call.Seconds);
             return Results.NoContent();
         });
         app.MapPost("/end-fault", () => stage.TryEnd() ? Results.NoContent() : Results.Conflict());

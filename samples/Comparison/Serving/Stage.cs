@@ -66,13 +66,13 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     }
 
     /// <summary>Lets the phones predict an experiment. Has no effect while a fault is active.</summary>
-    public void Ask(FaultInfo fault)
+    public void Ask(FaultInfo fault, double? seconds)
     {
         lock (_lock)
         {
-            if (Playing is null && Question?.Fault != fault)
+            if (Playing is null)
             {
-                Question = new Question(fault);
+                Question = (Question?.Fault == fault ? Question : new Question(fault)) with { Seconds = seconds };
             }
         }
     }
@@ -82,12 +82,27 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         lock (_lock)
         {
-            if (Question is null || Question.Fault.Key != key)
+            if (Question is not { Fault.IsYesOrNo: false } || Question.Fault.Key != key)
             {
                 return false;
             }
 
             Question = Question with { Answers = Question.Answers.SetItem((phone, mode), guess) };
+            return true;
+        }
+    }
+
+    /// <summary>Like <see cref="TryPredict"/>, for a yes-or-no question.</summary>
+    public bool TryAnswer(string key, string phone, bool isYes)
+    {
+        lock (_lock)
+        {
+            if (Question is not { Fault.IsYesOrNo: true } || Question.Fault.Key != key)
+            {
+                return false;
+            }
+
+            Question = Question with { YesOrNo = Question.YesOrNo.SetItem(phone, isYes) };
             return true;
         }
     }

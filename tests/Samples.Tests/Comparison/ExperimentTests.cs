@@ -4,6 +4,7 @@ using Comparison.Experiments;
 using Comparison.Faults;
 using Comparison.Measuring;
 using Comparison.Modes;
+using Comparison.Phones;
 using Comparison.Serving;
 using TaskDispatch.Records;
 
@@ -146,6 +147,53 @@ public sealed class ExperimentTests : IAsyncDisposable
         _stage.Experiments.End(isEarly: false, Time(22));
 
         Assert.Equal([new Guesses(Right: 1, All: 2), new Guesses(0, 0)], At(23).Results[0].Modes.Select(mode => mode.Guesses));
+    }
+
+    [Fact]
+    public async Task Yes_or_no_predictions_are_scored_by_what_happened_and_the_totals_outlast_a_reset()
+    {
+        foreach (var (at, seconds) in new[] { (10, 15), (100, 60) })
+        {
+            _stage.Ask(FaultCatalog.Of(FaultKind.HangLeader), seconds);
+            Assert.True(_stage.TryAnswer("hang-leader", "one", isYes: true));
+            Assert.False(_stage.TryPredict("hang-leader", "one", "automatic", Guess.None));
+            _stage.Experiments.Begin(_stage.Question!.Fault, false, seconds, new Dictionary<string, double>(), Time(at), _stage.Question);
+            Replace(_automatic, from: at, until: at + 3);
+            Assert.Null(At(at + 4).Results[^1].Conclusion);
+            _stage.Experiments.End(isEarly: false, Time(at + seconds));
+        }
+
+        Assert.Equal([new Guesses(0, 1), new Guesses(1, 1)], At(200).Results.Select(result => result.Guesses));
+        Assert.DoesNotContain("\"one\"", JsonSerializer.Serialize(At(200)), StringComparison.Ordinal);
+        Assert.True(await _stage.TryStartOverAsync(TestContext.Current.CancellationToken));
+        Assert.Equal(new Guesses(Right: 1, All: 2), Predictions.TotalOf(_stage, "one"));
+    }
+
+    [Theory]
+    [InlineData(12, false)]
+    [InlineData(14, true)]
+    public void Two_leaders_are_reported_only_if_the_old_one_acted_after_its_successor_began(double lastAct, bool answer)
+    {
+        Run(FaultKind.CutLeader, from: 10, until: 15);
+        _automatic.Ledger.Add([Line(RecordKind.Act, "n1", term: 1, lastAct)]);
+        Replace(_automatic, from: 12.5, until: 13);
+
+        Assert.Equal(answer, At(20).Results[0].Answer);
+    }
+
+    [Theory]
+    [InlineData("hang-leader")]
+    [InlineData("cut-leader")]
+    [InlineData("kill-coordinator")]
+    [InlineData("lose-majority")]
+    public void A_fault_that_had_no_effect_answers_nothing(string fault)
+    {
+        Run(FaultCatalog.All.Single(info => info.Key == fault).Kind, from: 10, until: 10.1);
+
+        var conclusion = At(20).Results[0].Conclusion!;
+
+        Assert.Null(conclusion.Answer);
+        Assert.Contains("Run it again", conclusion.Text, StringComparison.Ordinal);
     }
 
     [Fact]

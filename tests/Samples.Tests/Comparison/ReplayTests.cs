@@ -30,10 +30,11 @@ public sealed class ReplayTests
                 "n1 is the coordinator", "n1 is frozen", "The timer of n2 expires", "n2 asks: would you vote for me?",
                 "n3 would not vote for n2", "n2 has no majority: 1 of 3", "The timer of n3 expires", "n3 asks: would you vote for me?",
                 "n2 would vote for n3", "2 of 3 would vote for n3", "n3 asks for votes in Raft term 4", "n2 votes for n3",
-                "n3 has a majority: 2 of 3 votes", "n3 is the coordinator in Raft term 4", "n2 receives the first heartbeat", "Why n3 won",
+                "With its own vote, n3 would have 2 of 3", "n3 is the coordinator in Raft term 4", "n2 receives the first heartbeat",
+                "Why n3 won",
             ],
             replay.Frames.Select(frame => frame.Title));
-        Assert.Contains("n3 has recorded a decision that n2 lacks", replay.Frames[4].Text, StringComparison.Ordinal);
+        Assert.Contains("The log of n3 has an entry that n2 lacks", replay.Frames[4].Text, StringComparison.Ordinal);
         Assert.StartsWith("It asked in round 2", replay.Frames[^1].Text, StringComparison.Ordinal);
         Assert.Equal([3, 4, 4], replay.Frames[^1].Nodes.Select(node => node.RaftTerm));
         Assert.All(replay.Frames, frame => Assert.Equal(("n3", 7), (frame.Leader, frame.Term)));
@@ -94,6 +95,52 @@ public sealed class ReplayTests
     }
 
     [Fact]
+    public void A_pending_vote_that_is_given_away_makes_no_second_majority()
+    {
+        Fault("n1", "frozen");
+        Log("n2", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout");
+        Round("n2", "Vote", "n3", "Granted", "Won");
+        Log("n3", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout");
+        Log("n2", RaftStep.VictoryDiscarded, "Reason=LateMessage");
+        Log("n2", RaftStep.CampaignBegan, "Attempt=2 Trigger=Timeout");
+        Round("n3", "Vote", "n2", "Granted", "Won");
+        Log("n2", RaftStep.CampaignBegan, "Attempt=3 Trigger=Timeout RaftTerm=5");
+        Log("n2", RaftStep.RoundBegan, "Round=Vote RaftTerm=5");
+        Log("n3", RaftStep.Voted, "Round=Vote Candidate=n2 Result=Granted VoterTerm=5 RaftTerm=5");
+        Log("n2", RaftStep.Answered, "Round=Vote Voter=n3 Result=Granted RaftTerm=5");
+        Log("n2", RaftStep.RoundEnded, "Round=Vote Outcome=Won RaftTerm=5");
+        Log("n2", RaftStep.Elected, "RaftTerm=5");
+        Log("n3", RaftStep.HeartbeatReceived, "Coordinator=n2 RaftTerm=5");
+
+        var replay = Build()!;
+
+        ReplayRules.Check(replay, _history.Events);
+        Assert.Single(replay.Frames, frame => frame.Text.Contains("nobody else can win", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Timers_logs_and_terms_are_those_that_each_member_recorded()
+    {
+        Log("n2", RaftStep.HeartbeatReceived, "RaftTerm=3");
+        Log("n3", RaftStep.HeartbeatReceived, "RaftTerm=2");
+        Fault("n1", "frozen");
+        _now += 409_000_000;
+        Log("n2", RaftStep.State, "RaftTerm=3 LastIndex=12 LastTerm=3 RemainingMs=0 TimeoutMs=410");
+        Log("n2", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout");
+        Log("n3", RaftStep.State, "RaftTerm=2 LastIndex=11 LastTerm=2 RemainingMs=70 TimeoutMs=482");
+        Win("n2", "n3");
+
+        var frames = Build()!.Frames;
+
+        Assert.Equal([3, 3, 2], frames[0].Nodes.Select(node => node.RaftTerm));
+        Assert.Equal([null, new(410, 410), new(482, 482)], frames[1].Nodes.Select(node => node.Timer));
+        Assert.Equal([null, 0, 71], frames[2].Nodes.Select(node => node.Timer?.RemainingMs));
+        Assert.Equal([null, new(12, 3), new(11, 2)], frames[2].Nodes.Select(node => node.Log));
+        var candidate = frames.Single(frame => frame.Title == "n3 votes for n2").Nodes[1];
+        Assert.Equal((3, 4), (candidate.RaftTerm, candidate.PendingTerm));
+    }
+
+    [Fact]
     public void Repeated_rounds_without_a_majority_become_one_frame()
     {
         Fault("n1", "down");
@@ -112,7 +159,7 @@ public sealed class ReplayTests
         var frames = Build()!.Frames;
 
         Assert.Equal(
-            ["n3 has no majority: 1 of 3", "n3 tries 49 more times, without a majority", "n2 is restarted", "n3 tries again"],
+            ["n3 has no majority: 1 of 3", "49 more rounds fail without a majority", "n2 is restarted", "n3 tries again"],
             frames.Skip(5).Take(4).Select(frame => frame.Title));
         Assert.Equal(51, frames[^1].Round);
     }
@@ -136,6 +183,11 @@ public sealed class ReplayTests
     private void Round(string candidate, string round, string voter, string result, string outcome)
     {
         Log(candidate, RaftStep.RoundBegan, $"Round={round}");
+        if (result == "Granted")
+        {
+            Log(voter, RaftStep.Voted, $"Round={round} Candidate={candidate} Result={result} VoterTerm={(round == "Vote" ? 4 : 3)}");
+        }
+
         Log(candidate, RaftStep.Answered, $"Round={round} Voter={voter} Result={result}");
         var votes = outcome == "Won" ? $"Votes=2 GrantedBy={candidate},{voter}" : $"Votes=1 GrantedBy={candidate}";
         Log(candidate, RaftStep.RoundEnded, $"Round={round} Outcome={outcome} {votes}");

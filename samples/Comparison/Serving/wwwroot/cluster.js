@@ -2,14 +2,14 @@
 import { element } from './plot.js';
 import { replace } from './words.js';
 
-const WIDTH = 270, HEIGHT = 128, GAP = 12;
-const PLACES = [[430, 84], [145, 336], [715, 336]];
+const WIDTH = 316, HEIGHT = 168, GAP = 12, RING = 28, ENTRIES = 4;
+const PLACES = [[430, 104], [162, 332], [698, 332]];
 
 // Where an arrow touches a member, by the index of that member and of the other one.
 const ANCHORS = [
-  [null, [430 - WIDTH / 2 - GAP, 100], [430 + WIDTH / 2 + GAP, 100]],
-  [[105, 336 - HEIGHT / 2 - 2 * GAP], null, [145 + WIDTH / 2 + GAP, 336]],
-  [[755, 336 - HEIGHT / 2 - 2 * GAP], [715 - WIDTH / 2 - GAP, 336], null],
+  [null, [430 - WIDTH / 2 - GAP, 110], [430 + WIDTH / 2 + GAP, 110]],
+  [[150, 332 - HEIGHT / 2 - 2 * GAP], null, [162 + WIDTH / 2 + GAP, 332]],
+  [[710, 332 - HEIGHT / 2 - 2 * GAP], [698 - WIDTH / 2 - GAP, 332], null],
 ];
 
 function svgGroup(attributes, ...children) {
@@ -23,15 +23,42 @@ const pill = (x, y, width, height, text) => [
   element('text', { x, y, 'text-anchor': 'middle' }, text),
 ];
 
-function member({ name, role, raftTerm, fault, note }, [x, y], { actor, leader }) {
+/** Draws an election timer as an arc that shrinks. All arcs have one scale, so a shorter arc expires sooner. */
+function timerOf({ remainingMs }, longestMs) {
+  const length = 2 * Math.PI * RING;
+  return svgGroup(
+    { class: 'timer', transform: `translate(${WIDTH / 2 - RING - 14} -1)` },
+    element('circle', { r: RING }),
+    element('circle', { class: 'left', r: RING, transform: 'rotate(-90)', 'stroke-dasharray': `${length * remainingMs / longestMs} ${length}` }),
+    element('text', { y: -7, 'text-anchor': 'middle' }, remainingMs),
+    element('text', { class: 'unit', y: 12, 'text-anchor': 'middle' }, 'ms'));
+}
+
+/** Draws the end of a log. All rows end at the highest index in the cluster, so a missing entry is an empty box. */
+function logOf({ index, raftTerm }, highest, left) {
+  const first = Math.max(1, highest - ENTRIES + 1), boxes = [];
+  for (let number = first; number <= highest; number++) {
+    const x = left + 40 + 42 * (number - first);
+    boxes.push(element('rect', { class: number <= index ? 'entry' : 'missing', x, y: -14, width: 39, height: 28, rx: 4 }));
+    if (number <= index) boxes.push(element('text', { class: 'index', x: x + 19.5, y: 0, 'text-anchor': 'middle' }, number));
+  }
+  return svgGroup(
+    { class: 'log', transform: `translate(0 ${HEIGHT / 2 - 26})` },
+    element('text', { x: left, y: 0 }, 'Log'), ...boxes, element('text', { x: -left, y: 0, 'text-anchor': 'end' }, `term ${raftTerm}`));
+}
+
+function member({ name, role, raftTerm, pendingTerm, fault, note, timer, log }, [x, y], { actor, leader, nodes }) {
+  const longestMs = Math.max(1, ...nodes.map(node => node.timer?.timeoutMs ?? 0)), highest = Math.max(...nodes.map(node => node.log?.index ?? 0));
   const left = -WIDTH / 2 + 16, state = fault ?? role;
   return svgGroup(
     { class: `node ${fault ? 'failed' : role}${name === actor ? ' acts' : ''}`, 'data-member': name, transform: `translate(${x} ${y})` },
     element('rect', { class: 'box', x: -WIDTH / 2, y: -HEIGHT / 2, width: WIDTH, height: HEIGHT, rx: 16 }),
-    element('text', { class: 'member', x: left, y: -24 }, name),
-    element('text', { class: 'role', x: -left, y: -22, 'text-anchor': 'end' }, state[0].toUpperCase() + state.slice(1)),
-    element('text', { class: 'raft-term', x: left, y: 13 }, `Raft term ${raftTerm}`),
-    element('text', { class: 'note', x: left, y: 42 }, note),
+    element('text', { class: 'member', x: left, y: -50 }, name),
+    element('text', { class: 'role', x: -left, y: -50, 'text-anchor': 'end' }, state[0].toUpperCase() + state.slice(1)),
+    element('text', { class: 'raft-term', x: left, y: -13 }, `Raft term ${raftTerm}${pendingTerm ? ` → ${pendingTerm}` : ''}`),
+    element('text', { class: 'note', x: left, y: 17 }, note),
+    ...timer ? [timerOf(timer, longestMs)] : [],
+    ...log ? [logOf(log, highest, left)] : [],
     ...name === leader ? [svgGroup({ class: 'leads' }, ...pill(0, -HEIGHT / 2 - 2, 236, 32, 'Application’s leader'))] : []);
 }
 

@@ -4,7 +4,7 @@ import { faults, select } from './lesson.js';
 import { hint, openView } from './views.js';
 import { $, make, post, say } from './words.js';
 
-let shown = null;
+let shown = null, hasResult = false;
 
 // The state of the fence that was clicked, until the server confirms it.
 let pendingFence = null;
@@ -53,12 +53,14 @@ export function loadControls() {
     if ($('run').getAttribute('aria-pressed') === 'true') post('end-fault', {});
     else run();
   });
+  $('seconds').addEventListener('change', () => { if (!hasResult) select(shown.key); });
   $('fence').addEventListener('input', switchFence);
   $('over').addEventListener('click', startOver);
 }
 
 export function showControls({ playing, waitsFor, undecided, hasFence }, { fault, result }) {
   shown = fault;
+  hasResult = !!result;
   const isPlaying = playing !== null, isLocked = isPlaying || waitsFor !== null;
   if (hasFence === pendingFence) pendingFence = null;
   $('fence').checked = pendingFence ?? hasFence;

@@ -17,7 +17,7 @@ let hasPhones = false;
 
 export function select(key) {
   selection = { key, resultCount };
-  if (hasPhones) post(`questions/${key}`, {});
+  if (hasPhones) post(`questions/${key}`, { seconds: Number(document.querySelector('#seconds :checked').value) });
 }
 
 const faultOf = key => faults.find(fault => fault.key === key);
@@ -33,7 +33,7 @@ export function focusOf({ results, playing, phones }) {
   return { fault: faultOf(result.isSurprise ? 'surprise' : result.key), result, isRunning };
 }
 
-function conclusionOf(fault, { isDisturbed, lacksLateWrite, hasFence, modes }) {
+function conclusionOf(fault, { isDisturbed, lacksLateWrite, hasFence, modes, conclusion }) {
   if (isDisturbed)
     return 'This result is disturbed: a cluster had no leader for longer than this fault explains. The machine was probably busy. Run it again.';
   if (lacksLateWrite)
@@ -41,19 +41,24 @@ function conclusionOf(fault, { isDisturbed, lacksLateWrite, hasFence, modes }) {
   if (modes.some(mode => mode.lateWrites.accepted))
     return 'Without the fence, the database accepted a late write from the replaced leader, so a task was done twice. Turn the fence on and run it again.';
   const isFenced = fault.key === 'hang-leader' && modes.some(mode => mode.lateWrites.rejected);
-  return isFenced ? `The fence rejected the old leader’s late write. ${fault.showed}` : fault.showed;
+  if (!conclusion) return fault.watch;
+  return isFenced ? `The fence rejected the old leader’s late write. ${conclusion.text}` : conclusion.text;
+}
+
+function tallyOf(question, fault) {
+  return question?.key === fault.key && question.yes + question.no > 0 ? `So far: ${question.yes} yes, ${question.no} no.` : 'Predict on your phones.';
 }
 
 function guidanceOf({ waitsFor, undecided, phones }, { fault, result, isRunning }) {
   if (waitsFor) return `${waitsFor} …`;
-  if (!result) return `${fault.setup} ${undecided ? `First promote a leader: ${undecided} has none.` : phones?.present ? 'Predict on your phones.' : 'Enter the predictions, then click Run.'}`;
+  if (!result) return `${fault.setup} ${undecided ? `First promote a leader: ${undecided} has none.` : phones?.present ? tallyOf(phones.question, fault) : 'Enter the predictions, then click Run.'}`;
   return isRunning && (result.isSecret || !result.isSurprise) ? fault.watch : conclusionOf(fault, result);
 }
 
 export function showLesson(snapshot, focus) {
   const { fault, result, isRunning } = focus;
   replace($('about'), result
-    ? [make('span', `Experiment ${result.number} · ${titleOf(result)}`), ...badgesOf(result)]
+    ? [make('span', `Experiment ${result.number} · ${titleOf(result)}${result.guesses ? ` · ${result.guesses.right} of ${result.guesses.all} predicted it` : ''}`), ...badgesOf(result)]
     : [make('span', `Experiment ${resultCount + 1} · ${fault.title}`), ...badgesOf(snapshot)]);
   say($('question'), snapshot.waitsFor ? 'Starting the clusters' : result?.isSurprise && revealed[result.key] || fault.asks);
   say($('lesson'), guidanceOf(snapshot, focus));

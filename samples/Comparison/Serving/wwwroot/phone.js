@@ -45,9 +45,10 @@ function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, i
     make('p', describeVote(own)));
 }
 
-function show({ columns, present, isSecret, prediction }, phone) {
+function show({ columns, present, isSecret, prediction, total }, phone) {
   const isAsked = columns.some(column => column.request);
   showPrediction(isAsked ? null : prediction, phone);
+  say($('total'), total?.all && !isAsked ? `Your total: ${total.right} of ${count(total.all, 'prediction')} right` : '');
   replace($('outcomes'), isAsked || prediction?.isOpen ? [] : columns.filter(column => column.last).map(outcomeOf));
   say($('state'), isAsked ? '' : `${prediction?.isOpen ? '' : 'No request is open. Watch the projector. '}${count(present, 'phone')} connected.`);
   for (const column of columns) {
@@ -84,6 +85,7 @@ function listen(phone) {
     $('questions').replaceChildren();
     replace($('outcomes'), []);
     showPrediction(null);
+    say($('total'), '');
     $('join').hidden = false;
     say($('state'), 'Join again with the code on the projector.');
   };

@@ -15,11 +15,26 @@ function scoreOf({ title, guess, withoutLeaderSeconds, isRight }) {
   ];
 }
 
-function cardOf({ isOpen, title, setup, clusters }) {
+function yesOrNoOf(isYes) {
+  const buttons = [true, false].map(value =>
+    Object.assign(make('button', value ? 'Yes' : 'No'), { type: 'button', name: 'answer', value, ariaPressed: String(value === isYes) }));
+  return Object.assign(group('fieldset', 'guess', ...buttons), { ariaLabel: 'Your answer' });
+}
+
+function answerOf({ asks, isYes, answer }) {
+  const predicted = `You predicted ${isYes ? 'yes' : 'no'}.`;
+  if (answer === null) return group('article', 'score', make('p', asks, 'asks'), make('p', predicted));
+  return group('article', 'score', make('p', asks, 'asks'), make('h2', answer ? 'Yes' : 'No'),
+    make('p', `${isYes === answer ? 'Right' : 'Not quite'}. ${predicted}`, isYes === answer ? 'right' : 'against'));
+}
+
+function cardOf(prediction) {
+  const { isOpen, title, setup, asks, duration, isYesOrNo, isYes, clusters } = prediction;
   if (isOpen) {
-    return group('article', '', make('p', 'Predict', 'asks'), make('h2', title), make('p', setup),
-      make('p', 'How long will each cluster have no leader?'), ...clusters.map(choicesOf));
+    return group('article', '', make('p', `${title}${duration ? ` for ${duration}\u00a0s` : ''}`, 'asks'), make('h2', asks), make('p', setup),
+      ...isYesOrNo ? [yesOrNoOf(isYes)] : clusters.map(choicesOf));
   }
+  if (isYesOrNo) return isYes !== null && answerOf(prediction);
   const predicted = clusters.filter(cluster => cluster.guess !== null);
   return predicted.length > 0 && group('article', 'score', make('p', `${title}: time without a leader`, 'asks'), ...predicted.flatMap(scoreOf));
 }
@@ -29,7 +44,8 @@ export function showPrediction(prediction, phone) {
   replace($('prediction'), [prediction && cardOf(prediction)].filter(Boolean));
   $('prediction').onclick = async ({ target }) => {
     if (!target.matches('button')) return;
-    const { status, error } = await post('predict', { phone, key: prediction.key, mode: target.name, guess: Number(target.value) });
+    const choice = prediction.isYesOrNo ? { isYes: target.value === 'true' } : { mode: target.name, guess: Number(target.value) };
+    const { status, error } = await post('predict', { phone, key: prediction.key, ...choice });
     if (error) say($('state'), status === 409 ? 'Your prediction was too late: the experiment has started.' : error);
   };
 }

@@ -23,14 +23,14 @@ function raftOf({ nodes }) {
 
 function votesOf({ votes, nodes, round }) {
   const seat = (name, style) => make('span', name, style);
-  const seats = [...(votes?.granted ?? []).map(name => seat(`${name} ✓`, 'yes')), ...(votes?.denied ?? []).map(name => seat(`${name} ✗`, 'no'))];
+  const seats = [...votes?.isOwnPending ? [seat(`${votes.candidate} …`, 'pending')] : [], ...(votes?.granted ?? []).map(name => seat(`${name} ✓`, 'yes')), ...(votes?.denied ?? []).map(name => seat(`${name} ✗`, 'no'))];
   while (seats.length < nodes.length) seats.push(seat('–', ''));
   if (!votes) return [make('p', 'Votes', 'name'), group('p', 'seats', ...seats), make('p', 'None yet')];
   const { candidate, isPreVote, granted, needed } = votes, count = `${granted.length} of ${nodes.length}`;
   return [
     group('p', 'name', make('span', `${isPreVote ? 'Pre-votes' : 'Votes'} for ${candidate}`), round > 1 && make('small', `round ${round}`)),
     group('p', 'seats', ...seats),
-    granted.length >= needed ? make('p', `${count}: a majority`, 'good') : make('p', `${count}, needs ${needed}`),
+    granted.length >= needed ? make('p', `${count}: a majority`, 'good') : make('p', votes.isOwnPending ? `${count}; own vote pending` : `${count}, needs ${needed}`),
   ];
 }
 
