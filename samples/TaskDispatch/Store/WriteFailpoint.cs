@@ -11,7 +11,7 @@ public sealed class WriteFailpoint
 
     private Hold? _hold;
 
-    /// <summary>Returns the input line that sets the failpoint. The same line on standard error reports that a write has reached it.</summary>
+    /// <summary>Returns the input line that sets the failpoint. A write that reaches it echoes it to standard error.</summary>
     public static string HoldLine(WriteMoment moment) => $"hold {moment}";
 
     /// <summary>Sets or releases the failpoint if the line is one of its commands.</summary>

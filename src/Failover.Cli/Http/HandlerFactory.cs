@@ -62,8 +62,8 @@ internal static class HandlerFactory
     }
 
     /// <summary>
-    /// Windows repeats a refused connection for two seconds, and <c>localhost</c> has two addresses. The cluster port's way to connect avoids
-    /// both delays. It does not retransmit a lost SYN on Windows, so it is used only for loopback.
+    /// Windows repeats a refused connection for two seconds, and <c>localhost</c> has two addresses. The cluster port's way to connect
+    /// avoids both delays. It does not retransmit a lost SYN on Windows, so it is used only for loopback.
     /// </summary>
     private static async ValueTask<Socket> OpenSocketAsync(DnsEndPoint server, CancellationToken cancellationToken)
     {

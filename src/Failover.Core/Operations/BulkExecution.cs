@@ -44,7 +44,9 @@ internal static class BulkExecution
             throw new FailoverException($"No command was executed, because the elections cannot be selected: {outage}");
         }
 
-        var planned = selector.Select(operations.Status).Select(election => (election.Name, Command: create(election))).ToArray();
+        var planned = selector.Select(operations.Status, cancellationToken)
+            .Select(election => (election.Name, Command: create(election)))
+            .ToArray();
         OperatorCommand[] commands = [.. planned.Select(item => item.Command).OfType<OperatorCommand>()];
         var result = await operations.ExecuteAllAsync(commands, cancellationToken).ConfigureAwait(false);
         return result with { Skipped = [.. planned.Where(item => item.Command is null).Select(item => item.Name)] };

@@ -163,7 +163,8 @@ public interface IFailoverOperations
     Task<IReadOnlyList<Explanation>> ExplainEachAsync(ElectionSelector selector, CancellationToken cancellationToken = default) =>
         BulkExecution.ExplainAllAsync(
             this,
-            (selector ?? throw new ArgumentNullException(nameof(selector))).Select(Status).Select(election => election.Name),
+            (selector ?? throw new ArgumentNullException(nameof(selector))).Select(Status, cancellationToken)
+                .Select(election => election.Name),
             cancellationToken);
 
     /// <summary>Sends one test alert from this member to each configured receiver and returns the results.</summary>

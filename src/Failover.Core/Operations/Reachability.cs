@@ -9,7 +9,7 @@ public enum Reachability
     /// <summary>The member responded.</summary>
     Answers,
 
-    /// <summary>The host refused the connection. Usually no process is listening, but Windows also refuses if the backlog is full.</summary>
+    /// <summary>The host refused the connection. Usually nothing listens there, but Windows also refuses if the backlog is full.</summary>
     Refuses,
 
     /// <summary>There was no response.</summary>

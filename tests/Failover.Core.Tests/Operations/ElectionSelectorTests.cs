@@ -2,6 +2,8 @@ namespace Failover.Core.Tests.Operations;
 
 public sealed class ElectionSelectorTests
 {
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
     private static readonly ClusterStatus Status = new()
     {
         ClusterId = "c",
@@ -37,8 +39,8 @@ public sealed class ElectionSelectorTests
     {
         var selector = new ElectionSelector { Names = name is null ? [] : [name], Member = member, State = state };
 
-        Assert.Equal(expected, string.Join(' ', selector.Select(Status).Select(election => election.Name)));
-        Assert.Equal(selector.Select(Status), Status.Elections.Where(selector.Matches));
+        Assert.Equal(expected, string.Join(' ', selector.Select(Status, Token).Select(election => election.Name)));
+        Assert.Equal(selector.Select(Status, Token), Status.Elections.Where(selector.Matches));
     }
 
     [Theory]
@@ -57,7 +59,7 @@ public sealed class ElectionSelectorTests
     {
         var selector = new ElectionSelector { Names = name is null ? [] : [name], Member = member, State = state };
 
-        var error = Assert.Throws<ElectionSelectorException>(() => selector.Select(Status));
+        var error = Assert.Throws<ElectionSelectorException>(() => selector.Select(Status, Token));
 
         Assert.Equal((outcome, field, value), (error.Outcome, error.Field, error.Value));
     }
@@ -67,8 +69,8 @@ public sealed class ElectionSelectorTests
     {
         var many = new ElectionSelector { Names = [.. Enumerable.Repeat("b*", 101)] };
 
-        Assert.Equal(OperatorOutcome.Invalid, Assert.Throws<ElectionSelectorException>(() => many.Select(Status)).Outcome);
-        Assert.Empty(ElectionSelector.All.Select(Status with { Elections = [] }));
+        Assert.Equal(OperatorOutcome.Invalid, Assert.Throws<ElectionSelectorException>(() => many.Select(Status, Token)).Outcome);
+        Assert.Empty(ElectionSelector.All.Select(Status with { Elections = [] }, Token));
         Assert.Equal(ElectionSelector.All, new ElectionSelector { Names = ["*"] });
     }
 
@@ -79,7 +81,7 @@ public sealed class ElectionSelectorTests
         var selector = new ElectionSelector { Names = ["tenant~Acme"] };
 
         Assert.DoesNotContain(status.Elections, selector.Matches);
-        var error = Assert.Throws<ElectionSelectorException>(() => selector.Select(status));
+        var error = Assert.Throws<ElectionSelectorException>(() => selector.Select(status, Token));
         Assert.Contains("'tenant~_41cme'", error.Message, StringComparison.Ordinal);
     }
 

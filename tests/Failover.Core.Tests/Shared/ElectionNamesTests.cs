@@ -1,4 +1,3 @@
-using Failover.Operations;
 using Failover.Shared;
 
 namespace Failover.Core.Tests.Shared;

@@ -7,6 +7,8 @@ public sealed class GroupUpgradeTests
 {
     private static readonly string[] Groups = ["tenant", "ledger"];
 
+    private static readonly OperatorNote Note = new("test", "upgraded", "replaced by the member");
+
     // The non-voting member goes first both times, so each of its releases runs against voters of the other.
     private static readonly string[] Members = ["worker", .. MixedCluster.InitialVoters];
 
@@ -38,7 +40,7 @@ public sealed class GroupUpgradeTests
                 await cluster.SendAsync(server, $"drain {member}");
                 await cluster.EndAsync(member, crash: false);
                 cluster.Start(member, program, arguments);
-                await cluster.ExecuteAsync(member, new OperatorCommand.UndrainMember(member, new OperatorNote("test", "upgraded", "replaced")));
+                await cluster.ExecuteAsync(member, new OperatorCommand.UndrainMember(member, Note));
                 await ExpectKeysAsync(cluster, step);
 
                 WriteKeys(file, ++step);

@@ -7,7 +7,7 @@ using TaskDispatch.Records;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>Replays of real elections obey <see cref="ReplayRules"/>. Each line of the data file has the events of an unusual one.</summary>
+/// <summary>Replays of real elections obey <see cref="ReplayRules"/>. Each line of the data file is an unusual one.</summary>
 public sealed class RecordedElectionTests
 {
     private const string FileName = "elections.jsonl";
@@ -61,7 +61,7 @@ public sealed class RecordedElectionTests
         Assert.NotNull(winner.Timer);
     }
 
-    /// <summary>Fails the coordinator, and returns the events from its own election to that of its successor. The fault is at time 0.</summary>
+    /// <summary>Fails the coordinator, and returns the events from its own election to that of its successor, timed from now.</summary>
     private static async Task<MemberEvent[]> ElectAsync(Column column, bool isKill, bool isBusy)
     {
         await Eventually.TrueAsync(() => column.State.IsHealthy && column.State.Coordinator == Elected().Member);

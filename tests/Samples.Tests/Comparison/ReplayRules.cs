@@ -20,7 +20,8 @@ internal static class ReplayRules
     private static void CheckVotes(Replay replay, IReadOnlyList<MemberEvent> events)
     {
         var counts = replay.Frames.Select(frame => frame.Votes).OfType<ReplayFrame.Count>().Where(count => !count.IsPreVote).ToArray();
-        var votes = counts.SelectMany(count => count.Granted, (count, voter) => (count.RaftTerm, Voter: voter, count.Candidate)).ToHashSet();
+        var votes = counts.SelectMany(count => count.Granted, (count, voter) => (count.RaftTerm, Voter: voter, count.Candidate))
+            .ToHashSet();
 
         // Each member has one vote per term, and each term has at most one winner.
         Assert.Distinct(votes.Select(vote => (vote.RaftTerm, vote.Voter)));

@@ -123,7 +123,7 @@ internal sealed class SimulatedStatefulSet(NamedHosts hosts, int maxPods, string
         {
             if (Stopwatch.GetElapsedTime(started) > Timeout || Pods.Any(pod => pod.HasExited))
             {
-                Assert.Fail(Describe($"A pod exited, or the time ran out, before {expected}."));
+                Assert.Fail(Describe($"A pod exited, or the wait timed out, before {expected}."));
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, Cancellation);
