@@ -31,9 +31,11 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
     /// <summary>A member only ever moves to a later voter set.</summary>
     public bool Precedes(VoterList voters) => voters.Generation > Generation;
 
-    /// <summary>Returns true once, when the log ends: at any later voter set for a voter, and otherwise at one that adds it.</summary>
-    public bool TryEnd(ClusterState state) =>
-        !_isOver && (_isOver = state.Voters is { } voters && Precedes(voters) && (hasVote || voters.Has(self)));
+    /// <summary>Whether the log ends at a voter set: at any later one for a voter, and otherwise at one that adds this member.</summary>
+    public bool EndsAt(VoterList voters) => Precedes(voters) && (hasVote || voters.Has(self));
+
+    /// <summary>Returns true once, when the log ends.</summary>
+    public bool TryEnd(ClusterState state) => !_isOver && (_isOver = state.Voters is { } voters && EndsAt(voters));
 
     public ActiveConfiguration Next(VoterList voters) => new(self, voters.Has(self), voters.Generation);
 

@@ -262,8 +262,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
     }
 
+    /// <summary>A state that this member requested as a voter can arrive after its removal, when it has no log left to end.</summary>
     private void EnqueueSwitch(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
-        _active!.Configuration.Precedes(state.Voters) && _history.Abandonment is null ? SwitchToAsync(state) : Task.CompletedTask);
+        _active!.Configuration.EndsAt(state.Voters) && _history.Abandonment is null ? SwitchToAsync(state) : Task.CompletedTask);
 
     private async Task ProcessChangesAsync()
     {

@@ -38,6 +38,17 @@ public sealed class ActiveConfigurationTests
         Assert.True(active.TryEnd(With(Set(3, "a", "b"))));
     }
 
+    [Fact]
+    public void A_later_voter_set_does_not_remove_a_member_a_second_time()
+    {
+        var voter = ActiveConfiguration.AtStart("a", Set(3, "a", "b", "c"), isJoined: false);
+        var removed = voter.Next(Set(4, "b", "c"));
+
+        Assert.True(voter.EndsAt(Set(5, "c")));
+        Assert.False(removed.EndsAt(Set(5, "c")));
+        Assert.True(removed.EndsAt(Set(5, "a", "c")));
+    }
+
     [Theory]
     [InlineData(false, VoterList.First)]
     [InlineData(true, 5)]
