@@ -19,6 +19,7 @@ public sealed class LogCategoryTests
         "Failover.Hosting.Alerts.AlertService",
         "Failover.Hosting.Audit.AuditPump",
         "Failover.Hosting.Driver.MemberDriver",
+        "Failover.Hosting.ElectionGroups",
         "Failover.Hosting.ElectionRegistry",
         "Failover.Hosting.FailoverHostedService",
         "Failover.Hosting.Following.FollowedLog",
