@@ -15,7 +15,13 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
 
     private const string Start = " (";
     private const string Drain = "drain of ";
+    private const string SuccessorLabel = ", successor ";
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+
+    /// <summary>
+    /// The member that an approval is for, or null. The record of an approval names the request's candidate, which may be another one.
+    /// </summary>
+    public string? Successor { get; init; }
 
     public static string DrainOf(string member) => Drain + member;
 
@@ -28,7 +34,8 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
             return null;
         }
 
-        var parts = text[(start + Start.Length)..^1].Split([", plan ", ", approved "], StringSplitOptions.None);
+        var fields = text[(start + Start.Length)..^1].Split(SuccessorLabel);
+        var parts = fields[0].Split([", plan ", ", approved "], StringSplitOptions.None);
         if (parts[0] != Balance && !parts[0].StartsWith(Drain, StringComparison.Ordinal))
         {
             return null;
@@ -37,7 +44,8 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
         return parts switch
         {
             [var subject, var digest] => new PlanMark(subject, digest),
-            [var subject, var digest, var time] when TryParseTime(time, out var at) => new PlanMark(subject, digest, at),
+            [var subject, var digest, var time] when TryParseTime(time, out var at) =>
+                new PlanMark(subject, digest, at) { Successor = fields.ElementAtOrDefault(1) },
             _ => null,
         };
     }
@@ -55,7 +63,8 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
     public string AppendTo(string text)
     {
         var approved = ApprovedAt is { } at ? $", approved {at.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}" : "";
-        return $"{text}{Start}{Subject}, plan {Digest}{approved})";
+        var successor = Successor is null ? "" : SuccessorLabel + Successor;
+        return $"{text}{Start}{Subject}, plan {Digest}{approved}{successor})";
     }
 
     private static bool TryParseTime(string text, out DateTimeOffset at) =>

@@ -61,6 +61,10 @@ public sealed class ApprovedMaintenanceTests
 
         Assert.Equal("3 handovers completed; w1 is drained", last.Message);
         Assert.Equal("w2 2, w3 1", cluster.Loads);
+        var approvals = cluster.Operations.ReadAudit(0, 1_000).Where(record => record.Verb == "request-approved").ToArray();
+        Assert.Equal(6, approvals.Length);
+        Assert.All(approvals, record => Assert.EndsWith(
+            $"successor {cluster.Operations.FindElection(record.Election!)!.Leader!.Member})", record.Reason, StringComparison.Ordinal));
         await cluster.ExecuteAsync(new OperatorCommand.UndrainMember("w1", Note("bob")));
         await cluster.JoinAsync("new3");
         var again = (await cluster.DrainAsync("bob")).Handovers!;

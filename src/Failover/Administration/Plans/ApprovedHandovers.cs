@@ -104,7 +104,7 @@ internal sealed class ApprovedHandovers(
             return new MoveResult(OperatorOutcome.NotEligible, $"{move.To} cannot lead: {obstacle.Describe()}");
         }
 
-        var by = WithKey(Mark(approvals[^1]), move, "move");
+        var by = WithKey(Mark(approvals[^1], move), move, "move");
         return await ExecuteAsync(new OperatorCommand.ResignLeader(move.Election, by) { ExpectedTerm = move.Term }).ConfigureAwait(false);
     }
 
@@ -147,7 +147,7 @@ internal sealed class ApprovedHandovers(
 
     private Task<MoveResult> ApproveAsync(BalanceMove move, PromotionRequest request, PlanApproval approver)
     {
-        var by = WithKey(Mark(approver), move, $"{request.Number} {request.Revision}");
+        var by = WithKey(Mark(approver, move), move, $"{request.Number} {request.Revision}");
         return ExecuteAsync(new OperatorCommand.Approve(move.Election, request.Number, request.Revision, move.To, Force: false, by));
     }
 
@@ -211,9 +211,16 @@ internal sealed class ApprovedHandovers(
         return false;
     }
 
-    private OperatorNote Mark(PlanApproval approval) => subject is null
-        ? approval.By
-        : approval.By with { Reason = new PlanMark(subject, approval.Digest!.ShortText, approval.At).AppendToReason(approval.By.Reason!) };
+    private OperatorNote Mark(PlanApproval approval, BalanceMove move)
+    {
+        if (subject is null)
+        {
+            return approval.By;
+        }
+
+        var mark = new PlanMark(subject, approval.Digest!.ShortText, approval.At) { Successor = move.To };
+        return approval.By with { Reason = mark.AppendToReason(approval.By.Reason!) };
+    }
 
     private OperatorNote WithKey(OperatorNote by, BalanceMove move, string step) =>
         by with { Key = BulkExecution.DeriveKey(Caller.Key, $"{move.Election} {move.Term} {by.Actor} {step}"), Digest = null };

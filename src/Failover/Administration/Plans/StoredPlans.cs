@@ -78,7 +78,7 @@ internal static class StoredPlans
         && OperatorDecisions.IsDecision(record)
         && PlanMark.Find(record.Reason) is { } mark
         && mark.Subject == scope.Subject
-            ? mark
+            ? mark with { Successor = null }
             : null;
 
     private static OperatorNote NoteOf(AuditRecord record) =>
