@@ -34,6 +34,15 @@ internal sealed class ApproveCommand : DecisionCommand
             ? step with { Objection = FindObjection(call, election.Request!) }
             : null;
 
+    protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
+    {
+        var incomplete = elections.Count(election => election.Request!.Approvals.Count + 1 < election.Request.ApprovalsNeeded);
+        if (elections.Count > 1 && incomplete > 0)
+        {
+            call.Printer.Note(Piece.Warning($"{CountText.Of(incomplete, "election")} will have no leader until another operator approves."));
+        }
+    }
+
     protected override CliException? FindObjection(Call call, PromotionRequest request)
     {
         if (request.Candidate is not null || call.Get(_candidate) is not null)

@@ -108,6 +108,7 @@ internal static class ImpactReport
     /// <summary>Returns the effect on an election, as the rest of a sentence about it, and the command that helps, if any.</summary>
     private static (string Effect, Tone Tone, string? Fix) ProspectOf(ElectionStatus election, bool isDrain) => election switch
     {
+        { Pause: not null } when isDrain => (", which is paused. It keeps its leader until it is resumed", Tone.Warning, "resume"),
         { Pause: not null } => (", which is paused. It will have no leader until it is resumed", Tone.Bad, "resume"),
         _ when election.Candidates.All(candidate => candidate.Member == election.Leader!.Member || candidate.Excluded is not null) =>
             (". It will have no leader until another candidate is eligible", Tone.Bad, "explain"),

@@ -49,6 +49,14 @@ internal static class VacancyView
                 Piece.Warning(
                     $"; awaiting approval: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
                     $"candidate {request.Candidate?.Member ?? "none"}."));
+
+            // A deleted key keeps its request, but has no candidate to approve.
+            if (election is { Group: not null, Request.Candidate: null, NextStep: { } step })
+            {
+                printer.Line("  Next step: ", Piece.Command($"failover {step}"));
+                return;
+            }
+
             printer.Line("  Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
             return;
         }

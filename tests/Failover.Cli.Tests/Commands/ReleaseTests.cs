@@ -45,6 +45,24 @@ public sealed class ReleaseTests
     }
 
     [Fact]
+    public async Task The_status_names_the_removal_of_a_deleted_key_that_its_request_keeps()
+    {
+        const string Removal = "remove-election tenant~gone --reason TEXT";
+        var vacant = FakeCluster.Vacant();
+        var cluster = new FakeCluster
+        {
+            Election = vacant with { Name = "tenant~gone", Request = vacant.Request! with { Candidate = null }, NextStep = Removal },
+        };
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        await tool.RunAsync("status");
+
+        Assert.Contains($"Next step: failover {Removal}", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("failover approve", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_paused_election_and_a_leader_without_a_standby_cause_warnings()
     {
         var cluster = new FakeCluster();
@@ -53,7 +71,7 @@ public sealed class ReleaseTests
         var tool = new Tool(member);
 
         await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
-        Assert.Contains("which is paused. It will have no leader until it is resumed", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("which is paused. It keeps its leader until it is resumed", tool.Error.Text, StringComparison.Ordinal);
 
         cluster.Election = FakeCluster.Led("n1", 5) with { Candidates = [FakeCluster.Candidate("n1", null), FakeCluster.Candidate("n2", null, "it has no session")] };
         await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
