@@ -44,6 +44,11 @@ internal static partial class HttpLog
     public static partial void Balanced(
         this ILogger logger, string actor, string method, string? address, string key, int moved, int moves);
 
+    [LoggerMessage(5008, LogLevel.Information,
+        "{Actor} ({Method}, {Address}) {Action} a balance with key {Key}. Nothing has moved. Planned handovers: {Moves}.")]
+    public static partial void BalancePlanned(
+        this ILogger logger, string actor, string method, string? address, string action, string key, int moves);
+
     [LoggerMessage(5020, LogLevel.Information,
         "{Actor} ({Method}, {Address}) requested {Verb} in bulk with key {Key}. Elections: {Elections} in total, {Done} done, " +
         "{Failed} failed, {Denied} denied.")]

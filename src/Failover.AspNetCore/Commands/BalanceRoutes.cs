@@ -59,13 +59,17 @@ internal sealed class BalanceRoutes(ManagementApi api)
             ? request with { Selector = body.Select }
             : request with { Elections = await FindElectionsAsync(caller, body.Select, context.RequestAborted) };
         var report = await api.Operations.BalanceAsync(request, context.RequestAborted);
-        api.Logger.Balanced(
-            actor,
-            caller.Method,
-            caller.Address,
-            by.Key,
-            report.Moves.Count(move => move.Outcome == OperatorOutcome.Done),
-            report.Moves.Count + report.Remaining);
+        var moves = report.Moves.Count + report.Remaining;
+        if (report.IsDryRun || report.IsAwaitingApproval)
+        {
+            api.Logger.BalancePlanned(actor, caller.Method, caller.Address, report.IsDryRun ? "previewed" : "approved", by.Key, moves);
+        }
+        else
+        {
+            var moved = report.Moves.Count(move => move.Outcome == OperatorOutcome.Done);
+            api.Logger.Balanced(actor, caller.Method, caller.Address, by.Key, moved, moves);
+        }
+
         await ResponseWriter.JsonAsync(context, report, FailoverJson.Default.BalanceReport);
     }
 

@@ -1,6 +1,7 @@
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Operations;
+using Failover.Sessions;
 using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
@@ -9,7 +10,10 @@ namespace Failover.Driver;
 /// <summary>Describes the changes of promotion requests for the <see cref="ChangeLog"/>.</summary>
 internal sealed class RequestReporter(DriverContext context, ILogger logger)
 {
-    /// <summary>An approved drain or balance approves its own requests, so only one that stays open this long is a warning.</summary>
+    /// <summary>
+    /// An approved drain or balance approves its own requests, and a deleted key's request ends when the other replicas leave. Only one
+    /// that stays open this long is a warning.
+    /// </summary>
     private static readonly TimeSpan PlannedWait = TimeSpan.FromSeconds(5);
 
     /// <summary>The requests that planned work has opened in the current entry.</summary>
@@ -54,6 +58,7 @@ internal sealed class RequestReporter(DriverContext context, ILogger logger)
     private static bool IsPlanned(ElectionState? election) => election switch
     {
         { Cause: VacancyCause.Operator } => PlanMark.Find(election.Reason) is not null,
+        { Cause: VacancyCause.HandedOver, Reason: ActingLeaderships.HasLeft } => true,
         { Cause: VacancyCause.HandedOver, Last: { } last } => PlanTexts.IsDrainRelease(election.Reason, last.Leader.Member),
         _ => false,
     };

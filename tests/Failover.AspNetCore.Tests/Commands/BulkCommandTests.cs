@@ -205,7 +205,10 @@ public sealed class BulkCommandTests
 
         using var single = await host.PostAsync("/failover/elections/orders/resume", """{"dryRun": true}""", ("Idempotency-Key", "k"));
         await BulkAsync(host, "resume", """{"expected": [{"election": "orders"}]}""");
+        using var balance = await host.PostAsync("/failover/balance", """{"dryRun": true}""");
 
+        Assert.Empty(log.Of(5007));
+        Assert.Contains("previewed a balance", Assert.Single(log.Of(5008)), StringComparison.Ordinal);
         Assert.Contains("a dry run of resume of orders with key k: Done, orders is resumed.", Assert.Single(log.Of(5000)), StringComparison.Ordinal);
         Assert.Contains("Elections: 1 in total, 1 done, 0 failed", Assert.Single(log.Of(5020)), StringComparison.Ordinal);
     }

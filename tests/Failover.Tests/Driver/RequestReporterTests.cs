@@ -43,6 +43,14 @@ public sealed class RequestReporterTests : IDisposable
         Assert.StartsWith("Warning 1500 ", Assert.Single(TakeWarnings(afterMs: 0)), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_request_after_a_leave_is_no_warning_at_first()
+    {
+        Open(count: 1, VacancyCause.HandedOver, ActingLeaderships.HasLeft);
+
+        Assert.Empty(TakeWarnings(afterMs: 4_999));
+    }
+
     private string[] TakeWarnings(int afterMs) =>
         [.. _member.Take(afterMs).Where(line => line.StartsWith("Warning", StringComparison.Ordinal))];
 
