@@ -90,10 +90,15 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
     /// <summary>Repeats an approved drain until it has succeeded and the member leads nothing.</summary>
     private async Task DrainAsync(string member, CancellationToken stoppingToken)
     {
-        while (await operations.DrainAsync(new OperatorCommand.DrainMember(member, By()), approve: true, stoppingToken) is
-        { Outcome: not OperatorOutcome.Done } rejection)
+        while (true)
         {
-            Console.WriteLine($"rejected: {rejection.Message}");
+            var result = await operations.DrainAsync(new OperatorCommand.DrainMember(member, By()), approve: true, stoppingToken);
+            if (result.Outcome == OperatorOutcome.Done)
+            {
+                break;
+            }
+
+            Console.WriteLine($"rejected: {result.Message}");
             await Task.Delay(RejectionPause, TimeProvider.System, stoppingToken);
         }
 
