@@ -211,6 +211,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
                 new PresenceProbe(_network, _timeProvider),
                 _timeProvider),
             EndSession = Driver.EndSession,
+            VoterSetEnded = epochs.DiscardReceived,
             Abandoned = abandonment =>
             {
                 _feed.Abandonment = abandonment.Describe(_settings.Self);

@@ -71,6 +71,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Ends this member's session at once, for the given reason.</summary>
     public Action<string>? EndSession { get; init; }
 
+    /// <summary>Called after the log of a voter set has closed, and before the next voter set is published.</summary>
+    public Action? VoterSetEnded { get; init; }
+
     /// <summary>Called when this voter has stopped serving because a recovery has replaced its history.</summary>
     public Action<Abandonment>? Abandoned { get; init; }
 
@@ -351,6 +354,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
                 .ConfigureAwait(false);
         }
 
+        VoterSetEnded?.Invoke();
         var active = Activate(next, voters);
         _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), next.HasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);

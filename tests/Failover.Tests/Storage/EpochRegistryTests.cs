@@ -119,6 +119,21 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
+    public void An_epoch_for_an_ended_voter_set_is_not_checked_against_the_same_generation_of_another_history()
+    {
+        var registry = TestEpochs.Create(() => 2);
+        registry.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
+
+        registry.DiscardReceived();
+
+        using var directory = DataDirectory.Open(Settings);
+        Exception? failure = null;
+        registry.Open(directory, error => failure = error);
+        registry.Close();
+        Assert.Null(failure);
+    }
+
+    [Fact]
     public void A_rollback_is_detected_even_after_as_many_new_writes()
     {
         var backup = Backup(beyond: 1, out var remembered);

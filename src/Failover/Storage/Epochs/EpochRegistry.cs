@@ -165,6 +165,18 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
     }
 
+    /// <summary>
+    /// Discards the epochs that were received for an ended voter set. Generations start over in another history, so they could otherwise be
+    /// checked against a new directory of the same generation.
+    /// </summary>
+    public void DiscardReceived()
+    {
+        lock (_lock)
+        {
+            _receivedBeforeOpen.Clear();
+        }
+    }
+
     /// <summary>Saves pending changes and releases the directory.</summary>
     public void Close()
     {
