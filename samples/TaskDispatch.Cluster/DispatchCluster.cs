@@ -130,7 +130,9 @@ public sealed class DispatchCluster : IAsyncDisposable
         var proxy = _proxies.GetValueOrDefault(name);
         var generation = proxy?.Open() ?? 0;
 
-        var writer = new StreamWriter(Path.Combine(Directory, output), append: true) { AutoFlush = true };
+        // The writer of the member's previous process closes in the background, and Windows would reject a second one until then.
+        var file = new FileStream(Path.Combine(Directory, output), FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
+        var writer = new StreamWriter(file) { AutoFlush = true };
         var process = MemberProcess.Start(
             name,
             program ?? typeof(TaskDispatchOptions).Assembly.Location,
