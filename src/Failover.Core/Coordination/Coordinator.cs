@@ -14,6 +14,7 @@ internal sealed class Coordinator
     private readonly CoordinatorSettings _settings;
     private readonly LinkTable _links = new();
     private readonly Outbox _outbox = new();
+    private readonly ElectionIndex _index = new();
     private readonly StepDownPolicy _stepDown;
     private readonly ProcessWatch _processes;
 
@@ -60,7 +61,9 @@ internal sealed class Coordinator
             StopCoordinating("a later Raft term started");
         }
 
-        _term = new CoordinatorTerm(new TermContext(_settings, _links, _outbox, raftTerm, state, now), _processes, Predecessor);
+        var context = new TermContext(_settings, _links, _outbox, raftTerm, state, now);
+        _term = new CoordinatorTerm(context, _index, _processes, Predecessor);
+        _index.SetTimers(_term.Timers);
         _processes.Update(state);
         _stepDown.BeginTerm(now - (lostSince ?? now));
         foreach (var link in _links.All.ToArray())
@@ -85,6 +88,7 @@ internal sealed class Coordinator
         }
 
         _links.Clear();
+        _index.SetTimers(null);
         _term = null;
     }
 
@@ -92,6 +96,11 @@ internal sealed class Coordinator
     public void Applied(ClusterState state, IReadOnlyList<ClusterEvent> events, TimeSpan now)
     {
         _processes.Update(state);
+        if (state.VotersOr(_settings.Members).Contains(_settings.Self))
+        {
+            _index.Update(state);
+        }
+
         if (At(now) is not { } term)
         {
             return;
@@ -103,9 +112,10 @@ internal sealed class Coordinator
             HandleEvent(term, change);
         }
 
-        if (events.OfType<ClusterEvent.Retired>().Select(retired => retired.Election).ToArray() is [_, ..] elections)
+        string[] retired = [.. events.OfType<ClusterEvent.Retired>().Select(change => change.Election)];
+        if (retired.Length > 0)
         {
-            term.Forget(elections);
+            term.Forget(retired);
         }
 
         foreach (var link in _links.All)
@@ -171,7 +181,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>The probes of a <see cref="CoordinatorOutput.ProbeAddresses"/> have ended.</summary>
+    /// <summary>Handles the findings of a <see cref="CoordinatorOutput.ProbeAddresses"/>.</summary>
     public void AddressesProbed(long id, IReadOnlyDictionary<string, AddressFinding> findings, TimeSpan now)
     {
         if (At(now) is { } term && term.AddressProbes.Complete(id, findings))
@@ -230,6 +240,7 @@ internal sealed class Coordinator
         }
     }
 
+    /// <summary>Sets the time of the current input, and returns the term, or null if this member is not the coordinator.</summary>
     private CoordinatorTerm? At(TimeSpan now)
     {
         if (_term is { } term)
@@ -356,22 +367,23 @@ internal sealed class Coordinator
     {
         var state = plan.State;
         var visits = 0;
-        term.Candidates.SetLeaderships(state, term.Worklist.CountLeaderships(state));
-        term.Candidates.SetProposals(term.Worklist.CountProposals(state));
+        term.Candidates.SetLeaderships(state, term.Index.CountLeaderships(state));
+        term.Candidates.SetProposals(term.Index.CountProposals(state));
         term.Scan.Begin(state);
-        foreach (var election in term.Scan.InRoundRobinOrder(term.Worklist.Of(state)))
+        foreach (var election in term.Scan.InRoundRobinOrder(term.Index.FindWork(state)))
         {
             if (!term.Scan.IsDue(election) || term.Reports.DelaysVacancy(election) || term.Groups.DelaysVacancy(election))
             {
                 continue;
             }
 
-            if (plan.IsFull || visits++ == ElectionScan.MaxPerRound)
+            if (plan.IsFull || visits == ElectionScan.MaxPerRound)
             {
                 term.Scan.Interrupt(election);
                 break;
             }
 
+            visits++;
             var planned = plan.Count;
             term.Deadlines.Visit(plan, election.Name);
             if (GroupCandidacies.MayRetire(plan.State.Elections[election.Name]))
@@ -387,7 +399,7 @@ internal sealed class Coordinator
                 term.Releases.RequestIfDue(election.Name);
             }
 
-            term.Worklist.Visited(election);
+            term.Index.Visited(election);
             if (plan.Count == planned)
             {
                 term.Scan.MarkIdle(election);

@@ -8,24 +8,31 @@ namespace Failover.Coordination;
 /// <summary>The coordinator's components for one Raft term. Each owns its state, which is discarded when the term ends.</summary>
 internal sealed class CoordinatorTerm
 {
-    public CoordinatorTerm(TermContext context, ProcessWatch processes, (string Member, TimeSpan LastContact)? predecessor)
+    public CoordinatorTerm(
+        TermContext context, ElectionIndex index, ProcessWatch processes, (string Member, TimeSpan LastContact)? predecessor)
     {
         Context = context;
+        Index = index;
         Timers = new Timers(context);
+
+        // Sessions and leases.
         Leases = new LeaseExpiry(context, predecessor);
         Crashes = new CrashDetector(context, Leases, processes);
         Admission = new SessionAdmission(context, Leases, Crashes);
         Candidates = new CandidateTracker(context, Crashes);
         ReadIndex = new ReadIndexRound(context, Admission);
-        Names = new NameIndex(context);
+
+        // Registrations and settings.
+        Names = new NameConflicts(context, index);
         Rejections = new RegistrationRejections(context);
         Reports = new MemberReports(context, Names, Rejections, Timers);
         Groups = new GroupCandidacies(context, Reports, Rejections, Candidates);
         Balancer = new Balancer(context, Candidates);
         Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);
-        Policies = new PolicySettings(context, Reports, Partitions, Candidates);
+        Policies = new PolicySettings(context, index, Reports, Partitions, Candidates);
+
+        // Leaderships, operators and vacancies.
         Releases = new LeadershipReleases(context, Candidates);
-        Worklist = new ElectionWorklist(Timers);
         Scan = new ElectionScan(context, Timers, Candidates);
         AddressProbes = new AddressProbes(context);
         Operators = new OperatorRequests(context, Candidates, AddressProbes);
@@ -33,10 +40,13 @@ internal sealed class CoordinatorTerm
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Explainer = new ElectionExplainer(context, Worklist, Candidates, Releases, Vacancies, Evidence);
+        Explainer = new ElectionExplainer(context, index, Candidates, Releases, Vacancies, Evidence);
     }
 
     public TermContext Context { get; }
+
+    /// <summary>The only component that outlives the term.</summary>
+    public ElectionIndex Index { get; }
 
     public Timers Timers { get; }
 
@@ -50,7 +60,7 @@ internal sealed class CoordinatorTerm
 
     public ReadIndexRound ReadIndex { get; }
 
-    public NameIndex Names { get; }
+    public NameConflicts Names { get; }
 
     public RegistrationRejections Rejections { get; }
 
@@ -65,8 +75,6 @@ internal sealed class CoordinatorTerm
     public PolicySettings Policies { get; }
 
     public LeadershipReleases Releases { get; }
-
-    public ElectionWorklist Worklist { get; }
 
     public ElectionScan Scan { get; }
 
@@ -84,10 +92,10 @@ internal sealed class CoordinatorTerm
 
     public ElectionExplainer Explainer { get; }
 
-    /// <summary>The proposal in flight. No decision is made until it completes.</summary>
+    /// <summary>The id of the proposal in flight, or null. There is at most one, and nothing else is planned until it completes.</summary>
     public long? InFlight { get; set; }
 
-    /// <summary>The earliest time to retry after a failed proposal.</summary>
+    /// <summary>The earliest time to retry after a failed proposal. It is zero unless the last proposal failed.</summary>
     public TimeSpan ProposeAfter { get; set; }
 
     /// <summary>Whether the last proposal failed, in which case it may still be committed.</summary>
@@ -100,8 +108,7 @@ internal sealed class CoordinatorTerm
         HashSet<string> removed = [.. elections.Where(election => !Reports.IsKnown(election))];
 
         // A member that waits to create a partition set with another count has reported its positions already.
-        Candidates.ForgetPositions((election, member) =>
-            removed.Contains(election) && !(Context.State.SessionOf(member) is { } session && Partitions.IsPending(session.Id, election)));
+        Candidates.ForgetPositions((election, member) => removed.Contains(election) && !AwaitsPartition(member, election));
         foreach (var election in removed)
         {
             Timers.Forget(election);
@@ -109,4 +116,7 @@ internal sealed class CoordinatorTerm
             Vacancies.Forget(election);
         }
     }
+
+    private bool AwaitsPartition(string member, string election) =>
+        Context.State.SessionOf(member) is { } session && Partitions.IsPending(session.Id, election);
 }

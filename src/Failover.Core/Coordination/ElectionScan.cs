@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Failover.Coordination.Members;
 using Failover.Elections;
+using Failover.Sessions;
 
 namespace Failover.Coordination;
 
@@ -16,13 +17,26 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     /// <summary>The maximum number of stale election states to cache in addition to the current ones.</summary>
     private const int MaxOutdated = 10_000;
 
-    /// <summary>The election states, compared by reference, that needed no work.</summary>
+    // These values differ from every IneligibilityReason.
+    private const long Available = -1;
+    private const long NoSession = -2;
+
+    /// <summary>
+    /// The election states, compared by reference, that needed no work. They are valid only for <see cref="_members"/> and
+    /// <see cref="_inputs"/>, and only before <see cref="_until"/>.
+    /// </summary>
     private readonly HashSet<object> _idle = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>The other inputs on which those visits depended.</summary>
-    private List<long> _inputs = [];
-    private List<long> _newInputs = [];
+    /// <summary>The members of the state in the last round, compared by reference.</summary>
     private object? _members;
+
+    /// <summary>The inputs of the last round that are not in the state: the version, the channels and the candidates.</summary>
+    private List<long> _inputs = [];
+
+    /// <summary>Receives the inputs of the next round. The two lists are swapped, because every message may start a round.</summary>
+    private List<long> _newInputs = [];
+
+    /// <summary>How often <see cref="Invalidate"/> was called.</summary>
     private long _version;
 
     /// <summary>When a cached result expires even if no input changes, or null for never.</summary>
@@ -37,6 +51,7 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     /// <summary>Invalidates the cache after a change that is visible neither in the log nor in the members' connections.</summary>
     public void Invalidate() => _version++;
 
+    /// <summary>Begins a round, and discards the cached results if their inputs have changed.</summary>
     public void Begin(ClusterState state)
     {
         CollectInputs(state);
@@ -48,7 +63,8 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
             _until = null;
         }
 
-        (_inputs, _newInputs, _members) = (_newInputs, _inputs, state.Members);
+        (_inputs, _newInputs) = (_newInputs, _inputs);
+        _members = state.Members;
         _otherWake = context.WakeAt;
         context.ResetWake();
     }
@@ -59,14 +75,19 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     /// </summary>
     public IEnumerable<ElectionState> InRoundRobinOrder(IReadOnlyCollection<ElectionState> elections)
     {
-        (var first, _next) = (_next, null);
+        var first = _next;
+        _next = null;
         return first is null ? elections : elections.SkipWhile(IsEarlier).Concat(elections.TakeWhile(IsEarlier));
 
         bool IsEarlier(ElectionState election) => string.CompareOrdinal(election.Name, first) < 0;
     }
 
     /// <summary>Interrupts a full round. The next round starts immediately with this election.</summary>
-    public void Interrupt(ElectionState election) => (_next, _otherWake) = (election.Name, context.Now);
+    public void Interrupt(ElectionState election)
+    {
+        _next = election.Name;
+        _otherWake = context.Now;
+    }
 
     /// <summary>Whether a visit may have a different result than the previous one.</summary>
     public bool IsDue(ElectionState election) => !_idle.Contains(election);
@@ -79,18 +100,31 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     {
         if (hasVisited)
         {
-            foreach (var at in new[] { timers.NextDue, candidates.ReconnectDeadline }.OfType<TimeSpan>().Where(at => at > context.Now))
-            {
-                context.Wake(at);
-            }
-
-            _until = context.WakeAt < _until || _until is null ? context.WakeAt : _until;
+            // The visits' results expire at the earliest deadline that any of them, or an earlier round, has waited for.
+            WakeIfAhead(timers.NextDue);
+            WakeIfAhead(candidates.ReconnectDeadline);
+            Wake(_until);
+            _until = context.WakeAt;
         }
 
         context.ResetWake();
-        foreach (var at in new[] { _otherWake, _until }.OfType<TimeSpan>())
+        Wake(_otherWake);
+        Wake(_until);
+    }
+
+    private void WakeIfAhead(TimeSpan? at)
+    {
+        if (at > context.Now)
         {
-            context.Wake(at);
+            Wake(at);
+        }
+    }
+
+    private void Wake(TimeSpan? at)
+    {
+        if (at is { } time)
+        {
+            context.Wake(time);
         }
     }
 
@@ -106,7 +140,17 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
         foreach (var member in state.Members.Values)
         {
             _newInputs.Add(candidates.LeadershipsOf(member.Name));
-            _newInputs.Add(member.Session is { } session ? (long?)candidates.WhyUnavailable(session.Id) ?? -1 : -2);
+            _newInputs.Add(AvailabilityOf(member));
         }
+    }
+
+    private long AvailabilityOf(MemberState member)
+    {
+        if (member.Session is not { } session)
+        {
+            return NoSession;
+        }
+
+        return candidates.WhyUnavailable(session.Id) is { } reason ? (long)reason : Available;
     }
 }

@@ -1,48 +1,27 @@
 using Failover.Elections;
+using Failover.Sessions;
 
 namespace Failover.Coordination;
 
-/// <summary>
-/// Tracks which elections may need work, and how many elections each member leads. Most elections have a leader and are idle, so only those
-/// that changed are examined, which keeps thousands of elections cheap.
-/// </summary>
-internal sealed class ElectionWorklist(Timers timers)
+/// <summary>The elections that may need work. Most elections have a leader and are idle, so the coordinator never visits them.</summary>
+internal sealed class ElectionWorklist
 {
-    private readonly Dictionary<string, int> _leaderships = [];
-    private readonly Dictionary<string, string> _leaders = [];
-    private readonly Dictionary<string, int> _proposals = [];
-    private readonly Dictionary<string, string> _proposed = [];
-    private readonly SortedDictionary<string, ElectionState> _active = new(StringComparer.Ordinal);
+    /// <summary>Has every election that needs work. One whose last timer was removed stays until its next visit.</summary>
+    private readonly SortedDictionary<string, ElectionState> _elections = new(StringComparer.Ordinal);
 
-    /// <summary>Elections that were on the worklist only for a timer that has since been removed.</summary>
+    /// <summary>The elections that needed no more work after their visit. They cannot be removed while the list is enumerated.</summary>
     private readonly List<string> _done = [];
 
     /// <summary>Drained or unhealthy members, which may be asked to release their leaderships.</summary>
     private HashSet<string> _mustRelease = [];
-    private ClusterState _lastState = ClusterState.Initial;
 
-    /// <summary>Returns the elections to visit, ordered by name.</summary>
-    public IReadOnlyCollection<ElectionState> Of(ClusterState state)
-    {
-        Refresh(state);
-        return _active.Values;
-    }
+    /// <summary>The timers of the current Raft term, or null while this member is not the coordinator.</summary>
+    public Timers? Timers { get; set; }
 
-    /// <summary>How many elections each member leads.</summary>
-    public IReadOnlyDictionary<string, int> CountLeaderships(ClusterState state)
-    {
-        Refresh(state);
-        return _leaderships;
-    }
+    /// <summary>The elections to visit, ordered by name.</summary>
+    public IReadOnlyCollection<ElectionState> Elections => _elections.Values;
 
-    /// <summary>How many open promotion requests propose each member.</summary>
-    public IReadOnlyDictionary<string, int> CountProposals(ClusterState state)
-    {
-        Refresh(state);
-        return _proposals;
-    }
-
-    /// <summary>Schedules a visited election for removal from the worklist if it needs no more work.</summary>
+    /// <summary>Marks a visited election for <see cref="RemoveDone"/> if it needs no more work.</summary>
     public void Visited(ElectionState election)
     {
         if (!NeedsWork(election))
@@ -51,59 +30,57 @@ internal sealed class ElectionWorklist(Timers timers)
         }
     }
 
-    private void Refresh(ClusterState state)
+    /// <summary>Removes the marked elections, except those that need work again.</summary>
+    public void RemoveDone()
     {
-        var changed = state.Elections.FindChanged(_lastState.Elections);
-        changed.UnionWith(_done);
-        _done.Clear();
-        if (!ReferenceEquals(state.Members, _lastState.Members)
-            && FindMustRelease(state) is var mustRelease && !mustRelease.SetEquals(_mustRelease))
+        foreach (var name in _done)
         {
-            _mustRelease = mustRelease;
-            changed.UnionWith(_leaders.Keys);
+            Update(name, _elections.GetValueOrDefault(name));
         }
 
-        _lastState = state;
-        foreach (var name in changed)
-        {
-            Update(name, state.Elections.GetValueOrDefault(name));
-        }
+        _done.Clear();
     }
 
-    /// <summary>Updates the worklist for one election. The election is null if it was planned but never committed.</summary>
-    private void Update(string name, ElectionState? election)
+    /// <summary>Handles a changed election. It is null if it was removed, or was planned but never committed.</summary>
+    public void Update(string name, ElectionState? election)
     {
-        Recount(_leaders, _leaderships, name, election?.Leader?.Member);
-        Recount(_proposed, _proposals, name, election?.Request?.Candidate?.Member);
         if (election is not null && NeedsWork(election))
         {
-            _active[name] = election;
+            _elections[name] = election;
         }
         else
         {
-            _active.Remove(name);
+            _elections.Remove(name);
         }
     }
 
-    private static void Recount(Dictionary<string, string> members, Dictionary<string, int> counts, string election, string? member)
+    /// <summary>Updates the leaderships of the members whose drain or unhealthy period has begun or ended.</summary>
+    public void UpdateMembers(ClusterState state)
     {
-        if (members.Remove(election, out var former) && --counts[former] == 0)
+        var changed = _mustRelease;
+        _mustRelease = [.. state.Members.Values.Where(MustRelease).Select(member => member.Name)];
+        changed.SymmetricExceptWith(_mustRelease);
+        if (changed.Count == 0)
         {
-            counts.Remove(former);
+            return;
         }
 
-        if (member is not null)
+        foreach (var election in state.Elections.Values)
         {
-            members[election] = member;
-            counts[member] = counts.GetValueOrDefault(member) + 1;
+            if (election.Leader is { } leader && changed.Contains(leader.Member))
+            {
+                Update(election.Name, election);
+            }
         }
     }
 
-    private bool NeedsWork(ElectionState election) => election.Leader is not { Member: var leader }
-        || _mustRelease.Contains(leader) || HasDeadlines(election) || timers.HasAny(election.Name);
+    private bool NeedsWork(ElectionState election) =>
+        election.Leader is not { } leader
+        || _mustRelease.Contains(leader.Member)
+        || HasDeadlines(election)
+        || (Timers is not null && Timers.HasAny(election.Name));
 
-    private static HashSet<string> FindMustRelease(ClusterState state) =>
-        [.. state.Members.Values.Where(member => member is { Drained: not null } or { Session.Unfit: not null }).Select(item => item.Name)];
+    private static bool MustRelease(MemberState member) => member.Drained is not null || member.Session?.Unfit is not null;
 
     private static bool HasDeadlines(ElectionState election) =>
         election.HandOver is not null || election.Pause is not null || election.Quarantined.Count > 0 || election.RecentTerms.Length > 0;

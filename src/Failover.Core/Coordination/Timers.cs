@@ -8,6 +8,7 @@ namespace Failover.Coordination;
 /// </summary>
 internal sealed class Timers(TermContext context)
 {
+    /// <summary>The running and elapsed timers. An election without timers has no entry.</summary>
     private readonly Dictionary<string, Dictionary<TimerKey, Timer>> _byElection = new(StringComparer.Ordinal);
 
     /// <summary>When the next running timer elapses, or null if none is running.</summary>
@@ -20,7 +21,10 @@ internal sealed class Timers(TermContext context)
             {
                 foreach (var timer in timers.Values)
                 {
-                    next = timer.End > context.Now && !(timer.End >= next) ? timer.End : next;
+                    if (timer.End > context.Now && (next is null || timer.End < next))
+                    {
+                        next = timer.End;
+                    }
                 }
             }
 

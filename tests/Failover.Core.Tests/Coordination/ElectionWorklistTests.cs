@@ -9,13 +9,13 @@ public sealed class ElectionWorklistTests
 
     private readonly StateBuilder _log = StateBuilder.LedByA(PromotionPolicy.Automatic);
     private readonly Timers _timers;
-    private readonly ElectionWorklist _worklist;
+    private readonly ElectionIndex _index = new();
 
     public ElectionWorklistTests()
     {
         var settings = new CoordinatorSettings { Self = "a", Members = ["a", "b", "c"], Timing = Timing.Default };
         _timers = new Timers(new TermContext(settings, new LinkTable(), new Outbox(), raftTerm: 1, _log.State, now: default));
-        _worklist = new ElectionWorklist(_timers);
+        _index.SetTimers(_timers);
     }
 
     public static TheoryData<string> Reasons => [.. Changes.Keys];
@@ -39,28 +39,28 @@ public sealed class ElectionWorklistTests
     [Fact]
     public void An_election_with_a_stable_leader_is_skipped()
     {
-        Assert.Empty(_worklist.Of(_log.State));
-        Assert.Equal(1, _worklist.CountLeaderships(_log.State)["a"]);
+        Assert.Empty(_index.FindWork(_log.State));
+        Assert.Equal(1, _index.CountLeaderships(_log.State)["a"]);
     }
 
     [Theory]
     [MemberData(nameof(Reasons))]
     public void An_election_that_may_need_a_decision_is_visited(string reason)
     {
-        Assert.Empty(_worklist.Of(_log.State));
+        Assert.Empty(_index.FindWork(_log.State));
         _log.Apply(Changes[reason]);
-        Assert.Equal(["e"], _worklist.Of(_log.State).Select(election => election.Name));
+        Assert.Equal(["e"], _index.FindWork(_log.State).Select(election => election.Name));
     }
 
     [Fact]
     public void An_election_with_an_obsolete_timer_is_visited()
     {
         _timers.Start(TimerKey.FirstLeader(_log.Election), TimeSpan.FromSeconds(1));
-        Assert.Equal(["e"], _worklist.Of(_log.State).Select(election => election.Name));
+        Assert.Equal(["e"], _index.FindWork(_log.State).Select(election => election.Name));
 
         _timers.Forget(_log.Election);
-        _worklist.Visited(_log.Election);
-        Assert.Empty(_worklist.Of(_log.State));
+        _index.Visited(_log.Election);
+        Assert.Empty(_index.FindWork(_log.State));
     }
 
     [Fact]
@@ -68,9 +68,9 @@ public sealed class ElectionWorklistTests
     {
         var committed = _log.State;
         _log.Apply(Changes["quarantined"]).Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("new", 0, PromotionPolicy.Automatic)]));
-        Assert.Equal(["e", "new"], _worklist.Of(_log.State).Select(election => election.Name));
+        Assert.Equal(["e", "new"], _index.FindWork(_log.State).Select(election => election.Name));
 
-        Assert.Empty(_worklist.Of(committed));
-        Assert.Equal(KeyValuePair.Create("a", 1), Assert.Single(_worklist.CountLeaderships(committed)));
+        Assert.Empty(_index.FindWork(committed));
+        Assert.Equal(KeyValuePair.Create("a", 1), Assert.Single(_index.CountLeaderships(committed)));
     }
 }

@@ -27,6 +27,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
     private static readonly TimeSpan RoundInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MinIdleInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>The scopes that are balanced separately. Each has at least one session that requested balancing.</summary>
     private readonly Dictionary<string, Group> _groups = [];
 
     /// <summary>The ordinary elections that each session allows to be moved.</summary>
@@ -116,7 +117,10 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
         foreach (var election in FindElections(state, name))
         {
             var isExamined = count++ / MaxExamined == group.Slice;
-            room -= election.HandOver is null ? 0 : 1;
+            if (election.HandOver is not null)
+            {
+                room--;
+            }
 
             // A leadership that is being handed over already counts for its target.
             if ((election.HandOver?.Target ?? election.Leader?.Member) is not { } leader)

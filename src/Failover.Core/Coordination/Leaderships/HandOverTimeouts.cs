@@ -42,7 +42,8 @@ internal sealed class HandOverTimeouts(TermContext context)
         var stop = TimeSpan.FromMilliseconds(_stopTimeoutsMs.GetValueOrDefault(leader)?.GetValueOrDefault(name) ?? 0);
         var own = context.Settings.LeaseRules;
         var expiry = (context.State.Find(leader)?.Lease ?? own).ExpiryTimeFor(own);
-        var end = handOver.Force ? context.Settings.ForceDelay + expiry : stop > expiry ? stop : expiry;
+        var voluntaryEnd = stop > expiry ? stop : expiry;
+        var end = handOver.Force ? context.Settings.ForceDelay + expiry : voluntaryEnd;
         return end > minimum / 2 ? end + (minimum / 2) : minimum;
     }
 

@@ -119,10 +119,15 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
             && election.Candidates.ContainsKey(member.Name)
             && context.Links.Of(session.Id) is null or { LastAcknowledged: null });
 
-    private Dictionary<string, int> CountPartitions(string set) => _partitions[set] = _partitions.GetValueOrDefault(set)
-        ?? (_counted.PartitionSets.GetValueOrDefault(set)?.Partitions ?? [])
-            .Select(partition => _counted.Elections[partition.Election].Leader?.Member)
-            .OfType<string>()
-            .CountBy(member => member)
-            .ToDictionary();
+    private Dictionary<string, int> CountPartitions(string set)
+    {
+        if (!_partitions.TryGetValue(set, out var counts))
+        {
+            var partitions = _counted.PartitionSets.GetValueOrDefault(set)?.Partitions ?? [];
+            var leaders = partitions.Select(partition => _counted.Elections[partition.Election].Leader?.Member).OfType<string>();
+            _partitions[set] = counts = leaders.CountBy(member => member).ToDictionary();
+        }
+
+        return counts;
+    }
 }

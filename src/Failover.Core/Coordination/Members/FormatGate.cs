@@ -9,41 +9,42 @@ namespace Failover.Coordination.Members;
 /// </summary>
 internal static class FormatGate
 {
-    /// <summary>Returns whether to wait for members to reconnect, and otherwise why the format cannot be used, or null.</summary>
-    public static (bool MustWait, string? Rejection) Check(TermContext context, ClusterState state, int format = DataFormat.WithRemovals)
+    /// <summary>Allows the format, waits for members to reconnect, or returns why the format cannot be used.</summary>
+    public static AdmissionVerdict Check(TermContext context, ClusterState state, int format = DataFormat.WithRemovals)
     {
         if (state.Format >= format)
         {
-            return (false, null);
+            return AdmissionVerdict.Allow;
         }
 
         // Only its handshake shows a member's release. A session that does not reconnect expires, which ends the wait.
         if (state.Members.Values.Any(member => member.Session is { } session && context.Links.Of(session.Id) is null))
         {
-            return (true, null);
+            return AdmissionVerdict.Wait;
         }
 
         var older = context.Links.All.Where(link => link.MaxFormat < format).Select(link => link.Id.Member);
         if (older.Distinct().Order(StringComparer.Ordinal).ToArray() is [_, ..] names)
         {
-            return (false, DataFormat.DescribeOlder(names, format));
+            return AdmissionVerdict.Reject(DataFormat.DescribeOlder(names, format));
         }
 
         // The voters that commit the entry must be able to apply it, and one without a session may run any release.
         var absent = FindAbsentVoters(context, state);
         if (context.Voters.Count - absent.Count >= VoterSet.QuorumOf(context.Voters.Count))
         {
-            return (false, null);
+            return AdmissionVerdict.Allow;
         }
 
         var deadline = context.Since + context.Settings.Timing.Lease;
         if (context.Now < deadline)
         {
             context.Wake(deadline);
-            return (true, null);
+            return AdmissionVerdict.Wait;
         }
 
-        return (false, $"the release of {OperatorRules.List(absent)} is unknown; a majority of the voters must have a session first");
+        return AdmissionVerdict.Reject(
+            $"the release of {OperatorRules.List(absent)} is unknown; a majority of the voters must have a session first");
     }
 
     /// <summary>Returns the voters that have no session.</summary>

@@ -134,13 +134,30 @@ internal sealed class GroupCandidacies(
 
     private void RecordJoins(EntryPlan plan, SessionId session, Pending own)
     {
-        var (mustWait, rejection) = own.Joins.Count == 0 ? (true, null) : FormatGate.Check(context, plan.State, DataFormat.WithGroups);
-        HashSet<string> rejected = rejection is null
-            ? []
-            : [.. own.Joins.Keys.Select(election => NameSyntax.AllOf(NameSyntax.GroupOf(election)!))];
-        foreach (var group in rejected)
+        var verdict = own.Joins.Count == 0 ? AdmissionVerdict.Wait : FormatGate.Check(context, plan.State, DataFormat.WithGroups);
+        ReportRejectedGroups(session, own, verdict.Rejection);
+        if (context.State.Format >= DataFormat.WithGroups && own.Joins.Count > 0)
         {
-            rejections.Reject(session, group, rejection!);
+            reports.Register(session, own.Joins.Values);
+            own.Joins.Clear();
+        }
+        else if (verdict.IsAllowed)
+        {
+            plan.Add(new Command.RaiseFormat(DataFormat.WithGroups));
+        }
+    }
+
+    /// <summary>Reports the groups of the waiting joins as rejected if there is a reason, and withdraws all other rejections.</summary>
+    private void ReportRejectedGroups(SessionId session, Pending own, string? reason)
+    {
+        HashSet<string> rejected = [];
+        if (reason is not null)
+        {
+            rejected.UnionWith(own.Joins.Keys.Select(election => NameSyntax.AllOf(NameSyntax.GroupOf(election)!)));
+            foreach (var group in rejected)
+            {
+                rejections.Reject(session, group, reason);
+            }
         }
 
         foreach (var group in own.Rejected.Except(rejected))
@@ -149,17 +166,9 @@ internal sealed class GroupCandidacies(
         }
 
         own.Rejected = rejected;
-        if (context.State.Format >= DataFormat.WithGroups && own.Joins.Count > 0)
-        {
-            reports.Register(session, own.Joins.Values);
-            own.Joins.Clear();
-        }
-        else if (!mustWait && rejection is null)
-        {
-            plan.Add(new Command.RaiseFormat(DataFormat.WithGroups));
-        }
     }
 
+    /// <summary>One session's joins and leaves that are not in the log yet. No election is in both collections.</summary>
     private sealed class Pending
     {
         /// <summary>The registrations that wait for the data format.</summary>

@@ -44,7 +44,7 @@ internal sealed class LeaseExpiry(TermContext context, (string Member, TimeSpan 
         _new.Add(session);
     }
 
-    /// <summary>A session sent a renewal, or a message that accompanies one.</summary>
+    /// <summary>Records that a session sent a renewal, or a message that accompanies one.</summary>
     public void RecordContact(SessionId session)
     {
         _lastContact[session] = context.Now;
@@ -81,11 +81,15 @@ internal sealed class LeaseExpiry(TermContext context, (string Member, TimeSpan 
     /// </summary>
     public int? DetectionMsOf(SessionState session, TimeSpan? endedAt = null)
     {
-        TimeSpan? lastContact = _lastContact.TryGetValue(session.Id, out var at) ? at
-            : predecessor?.Member == session.Id.Member ? predecessor.Value.LastContact
-            : null;
-        var failedAt = endedAt is null || endedAt - lastContact > ExpiryTimeOf(session) / 2 ? lastContact : endedAt;
-        return context.Now - failedAt is { } elapsed ? (int)Math.Min(Math.Ceiling(elapsed.TotalMilliseconds), int.MaxValue) : null;
+        var lastContact = FindLastContact(session.Id);
+        var wasSilent = endedAt - lastContact > ExpiryTimeOf(session) / 2;
+        var failedAt = endedAt is null || wasSilent ? lastContact : endedAt;
+        if (failedAt is not { } since)
+        {
+            return null;
+        }
+
+        return (int)Math.Min(Math.Ceiling((context.Now - since).TotalMilliseconds), int.MaxValue);
     }
 
     /// <summary>Closes expired sessions. The expiry time counts from the start of this Raft term at the earliest.</summary>
@@ -120,6 +124,16 @@ internal sealed class LeaseExpiry(TermContext context, (string Member, TimeSpan 
                 plan.Add(new Command.Register(id, []) { Lease = announced });
             }
         }
+    }
+
+    private TimeSpan? FindLastContact(SessionId session)
+    {
+        if (_lastContact.TryGetValue(session, out var at))
+        {
+            return at;
+        }
+
+        return predecessor?.Member == session.Member ? predecessor.Value.LastContact : null;
     }
 
     /// <summary>A member that announces no lease duration is assumed to have the longest of any member.</summary>

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Failover.Elections;
 using Failover.Sessions;
 using Failover.Shared;
@@ -6,7 +5,7 @@ using Failover.Shared;
 namespace Failover.Coordination.Members;
 
 /// <summary>Buffers the registrations and health reports that members have sent but that are not in the log yet.</summary>
-internal sealed class MemberReports(TermContext context, NameIndex names, RegistrationRejections rejections, Timers timers)
+internal sealed class MemberReports(TermContext context, NameConflicts names, RegistrationRejections rejections, Timers timers)
 {
     /// <summary>
     /// The maximum number of registrations per entry, across all sessions. No renewal is confirmed while an entry is planned or applied, so
@@ -16,6 +15,7 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
 
     private const int RegistrationsPerCommand = 250;
 
+    /// <summary>The registrations that may not be committed yet. A session loses its queue once that is empty.</summary>
     private readonly Dictionary<SessionId, RegistrationQueue> _registrations = [];
 
     /// <summary>The rejected registrations that may succeed once an election or a partition set has been removed.</summary>
@@ -24,6 +24,7 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
     /// <summary>Why registrations of a session were rejected. Audited once per session.</summary>
     private readonly Dictionary<SessionId, string> _skipped = [];
 
+    /// <summary>The health reports that differ from the log. Null means healthy.</summary>
     private readonly Dictionary<SessionId, string?> _fitness = [];
 
     /// <summary>Whether any registration did not fit into the entry being planned.</summary>
@@ -187,9 +188,16 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
         while (missing.Count < max && own.TryTake(out var registration))
         {
             var election = state.Elections.GetValueOrDefault(registration.Election);
-            var obstacle = PartitionRules.IsReserved(state, registration.Election)
-                ? "a partition set uses that name; rename the election, or register the partition set instead"
-                : election is null ? Create(state, registration.Election, created) : null;
+            string? obstacle = null;
+            if (PartitionRules.IsReserved(state, registration.Election))
+            {
+                obstacle = "a partition set uses that name; rename the election, or register the partition set instead";
+            }
+            else if (election is null)
+            {
+                obstacle = Create(state, registration.Election, created);
+            }
+
             if (obstacle is not null)
             {
                 Block(session.Id, registration, obstacle);
@@ -209,9 +217,10 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
     /// <summary>Adds a new name to those that the next command creates. Returns why that is impossible, or null.</summary>
     private string? Create(ClusterState state, string name, HashSet<string> created)
     {
-        if ((created.TryGetValue(name, out var planned) ? planned : names.FindOtherSpelling(state, name)) is { } existing)
+        var existing = created.TryGetValue(name, out var planned) ? planned : names.FindOtherSpelling(state, name);
+        if (existing is not null)
         {
-            return NameIndex.DescribeConflict(state, existing);
+            return NameConflicts.DescribeConflict(state, existing);
         }
 
         if (state.Elections.Count + created.Count >= MemberLimits.Elections)
@@ -227,10 +236,17 @@ internal sealed class MemberReports(TermContext context, NameIndex names, Regist
     private void Block(SessionId session, Registration registration, string why)
     {
         Reject(session, registration, why);
-        if (rejections.Has(session, registration.Election))
+        if (!rejections.Has(session, registration.Election))
         {
-            (CollectionsMarshal.GetValueRefOrAddDefault(_blocked, session, out _) ??= [])[registration.Election] = registration;
+            return;
         }
+
+        if (!_blocked.TryGetValue(session, out var blocked))
+        {
+            _blocked[session] = blocked = [];
+        }
+
+        blocked[registration.Election] = registration;
     }
 
     /// <summary>Rejects a registration, and audits the session's first rejection.</summary>

@@ -8,7 +8,7 @@ namespace Failover.Coordination.Members;
 /// Proposes members' registrations for partition sets. A rejected registration stays pending, so that it takes effect as soon as the
 /// obstacle is gone, for example when a set with another count has been removed.
 /// </summary>
-internal sealed class PartitionAdmission(TermContext context, NameIndex names, RegistrationRejections rejections, Balancer balancer)
+internal sealed class PartitionAdmission(TermContext context, NameConflicts names, RegistrationRejections rejections, Balancer balancer)
 {
     /// <summary>The registrations that are not committed yet.</summary>
     private readonly Dictionary<(SessionId Session, string Set), PartitionRegistration> _pending = [];
@@ -17,10 +17,17 @@ internal sealed class PartitionAdmission(TermContext context, NameIndex names, R
     public bool HasWaiting { get; private set; }
 
     /// <summary>Whether the election is a partition for which the session's registration is not committed yet.</summary>
-    public bool IsPending(SessionId session, string election) =>
-        _pending.TryGetValue((session, election[..Math.Max(0, election.LastIndexOf('.'))]), out var pending)
-        && pending.ToSet() is var set
-        && PartitionSet.Find(new Dictionary<string, PartitionSet> { [set.Name] = set }, election) is not null;
+    public bool IsPending(SessionId session, string election)
+    {
+        var setName = election[..Math.Max(0, election.LastIndexOf('.'))];
+        if (!_pending.TryGetValue((session, setName), out var pending))
+        {
+            return false;
+        }
+
+        var set = pending.ToSet();
+        return PartitionSet.Find(new Dictionary<string, PartitionSet> { [set.Name] = set }, election) is not null;
+    }
 
     public void Register(SessionId session, IEnumerable<PartitionRegistration> registrations)
     {
@@ -61,14 +68,14 @@ internal sealed class PartitionAdmission(TermContext context, NameIndex names, R
             }
             else
             {
-                var (mustWait, rejection) = Check(plan.State, registration);
-                if (rejection is null && !mustWait)
+                var verdict = Check(plan.State, registration);
+                if (verdict.IsAllowed)
                 {
                     plan.Add(new Command.RaiseFormat(DataFormat.WithRemovals));
                     plan.Add(new Command.RegisterPartitions(key.Session, registration));
                     room -= registration.Count;
                 }
-                else if (rejection is not null && rejections.Reject(key.Session, key.Set, rejection))
+                else if (verdict.Rejection is { } rejection && rejections.Reject(key.Session, key.Set, rejection))
                 {
                     Audit(plan, key.Session, key.Set, rejection);
                 }
@@ -79,13 +86,31 @@ internal sealed class PartitionAdmission(TermContext context, NameIndex names, R
     private static bool IsWellFormed(PartitionRegistration registration) => MemberReports.IsWellFormed(registration.Settings)
         && PartitionSet.FindProblem(registration.Settings.Election, registration.Count) is null;
 
-    private (bool MustWait, string? Rejection) Check(ClusterState state, PartitionRegistration registration) =>
-        PartitionRules.FindObstacle(state, registration) is { } obstacle ? (false, obstacle)
-        : state.PartitionSets.ContainsKey(registration.Settings.Election) ? (false, null)
-        : FindOtherSpelling(state, registration.ToSet()) is { } existing ? (false, NameIndex.DescribeConflict(state, existing))
-        : state.Elections.Count + registration.Count > MemberLimits.Elections
-            ? (false, $"the cluster would exceed its limit of {MemberLimits.Elections} elections; use fewer partitions")
-        : FormatGate.Check(context, state);
+    private AdmissionVerdict Check(ClusterState state, PartitionRegistration registration)
+    {
+        if (PartitionRules.FindObstacle(state, registration) is { } obstacle)
+        {
+            return AdmissionVerdict.Reject(obstacle);
+        }
+
+        if (state.PartitionSets.ContainsKey(registration.Settings.Election))
+        {
+            return AdmissionVerdict.Allow;
+        }
+
+        if (FindOtherSpelling(state, registration.ToSet()) is { } existing)
+        {
+            return AdmissionVerdict.Reject(NameConflicts.DescribeConflict(state, existing));
+        }
+
+        if (state.Elections.Count + registration.Count > MemberLimits.Elections)
+        {
+            return AdmissionVerdict.Reject(
+                $"the cluster would exceed its limit of {MemberLimits.Elections} elections; use fewer partitions");
+        }
+
+        return FormatGate.Check(context, state);
+    }
 
     private string? FindOtherSpelling(ClusterState state, PartitionSet set) =>
         set.Partitions.Select(partition => partition.Election).Prepend(set.Name)

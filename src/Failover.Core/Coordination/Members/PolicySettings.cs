@@ -6,54 +6,88 @@ namespace Failover.Coordination.Members;
 /// Updates an election's policy from the settings once all members announce the same policy (docs/design/coordinator.md).
 /// </summary>
 internal sealed class PolicySettings(
-    TermContext context, MemberReports reports, PartitionAdmission partitions, ICandidateTracker candidates)
+    TermContext context, ElectionIndex index, MemberReports reports, PartitionAdmission partitions, ICandidateTracker candidates)
 {
-    /// <summary>The elections whose change waits until they have a live leader again.</summary>
+    /// <summary>The elections whose change waits until they have a live leader again. Complete while the last check is valid.</summary>
     private readonly List<string> _deferred = [];
 
     /// <summary>
-    /// The members for which all policies were last found up to date, or null. Avoids scanning every election for a rare change.
+    /// The members for which the last check found nothing to change, or null if a new check is due.
     /// </summary>
     private object? _checkedMembers;
 
-    private ElectionTable _checkedElections = ElectionTable.Empty;
+    /// <summary>The elections whose joins and leaves have been examined. The first check covers those of earlier terms.</summary>
+    private ElectionTable _checkedElections = context.State.Elections;
 
     /// <summary>Whether a configured policy is applied only in part, because a member does not support the latest data format.</summary>
     private bool _awaitsFormat;
+
+    /// <summary>Whether the election's policy follows the settings, and a candidate has announced a different one.</summary>
+    public static bool MayNeedChange(ElectionState election)
+    {
+        if (election.IsPolicySetByOperator)
+        {
+            return false;
+        }
+
+        // This runs for every changed election on every voter, so it avoids the allocations of LINQ.
+        foreach (var (_, candidate) in election.Candidates)
+        {
+            if (candidate.Policy != election.Policy)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Requests a new check, after a member has announced its settings or a policy has changed.</summary>
     public void Invalidate() => _checkedMembers = null;
 
     public void Reconcile(EntryPlan plan)
     {
-        if (_awaitsFormat && FormatGate.Check(context, plan.State) is (false, null))
+        if (_awaitsFormat && FormatGate.Check(context, plan.State).IsAllowed)
         {
-            (_awaitsFormat, _checkedMembers) = (false, null);
+            _awaitsFormat = false;
+            Invalidate();
         }
 
         if (plan.State.Format >= DataFormat.WithGroups)
         {
-            // Joins and leaves are frequent, so only the elections that they have changed are examined.
-            var changed = plan.State.Elections.FindChanged(_checkedElections);
-            _checkedElections = plan.State.Elections;
-            if (changed.Any(name => _checkedElections.TryGetValue(name, out var election) && FindChange(plan.State, election) is not null))
-            {
-                Invalidate();
-            }
+            ExamineChangedElections(plan.State);
         }
 
-        // A member that leaves may be the last one that disagreed.
-        var isUpToDate = ReferenceEquals(_checkedMembers, plan.State.Members)
-            && _deferred.TrueForAll(name => plan.State.Elections.TryGetValue(name, out var election) && MustKeepPolicy(election));
-        if (isUpToDate || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
+        if (IsUpToDate(plan.State) || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
         {
             return;
         }
 
+        CheckAll(plan);
+    }
+
+    /// <summary>Joins and leaves are frequent, so they cause a new check only if they have made the candidates agree on a change.</summary>
+    private void ExamineChangedElections(ClusterState state)
+    {
+        var changed = state.Elections.FindChanged(_checkedElections);
+        _checkedElections = state.Elections;
+        if (changed.Any(name => state.Elections.TryGetValue(name, out var election) && FindChange(state, election) is not null))
+        {
+            Invalidate();
+        }
+    }
+
+    /// <summary>Whether the last check is still valid. A member that has left may have been the last one that disagreed.</summary>
+    private bool IsUpToDate(ClusterState state) =>
+        ReferenceEquals(_checkedMembers, state.Members)
+        && _deferred.TrueForAll(name => state.Elections.TryGetValue(name, out var election) && MustKeepPolicy(election));
+
+    private void CheckAll(EntryPlan plan)
+    {
         Invalidate();
         _deferred.Clear();
         var planned = plan.Count;
-        foreach (var election in plan.State.Elections.Values)
+        foreach (var election in index.FindPolicyDifferences(plan.State))
         {
             if (plan.IsFull)
             {
@@ -71,7 +105,7 @@ internal sealed class PolicySettings(
 
     /// <summary>Returns the policy on which the candidates agree, or null if it is in effect or does not apply.</summary>
     private static PromotionPolicy? FindChange(ClusterState state, ElectionState election) =>
-        !election.IsPolicySetByOperator
+        MayNeedChange(election)
         && ConfiguredPolicy.Of(state, election) is { ConfiguredOtherwise: [] } configured
         && configured.Policy != election.Policy
             ? configured.Policy
@@ -92,14 +126,15 @@ internal sealed class PolicySettings(
 
         if (configured.InFormat(plan.State.Format) != configured)
         {
-            _awaitsFormat = _awaitsFormat || FormatGate.Check(context, plan.State) is not (false, null);
+            _awaitsFormat = _awaitsFormat || !FormatGate.Check(context, plan.State).IsAllowed;
             if (!_awaitsFormat)
             {
                 plan.Add(new Command.RaiseFormat(DataFormat.WithRemovals));
             }
         }
 
-        if (configured.InFormat(plan.State.Format) is var supported && supported != election.Policy)
+        var supported = configured.InFormat(plan.State.Format);
+        if (supported != election.Policy)
         {
             plan.Add(Change(plan.State, election, supported));
         }
@@ -116,7 +151,8 @@ internal sealed class PolicySettings(
     private static Command.ChangePolicy Change(ClusterState state, ElectionState election, PromotionPolicy policy)
     {
         // An election that is created again repeats its revisions, and a repeated key would have no effect.
-        var key = $"settings-{election.Name}-{election.PolicyRevision}{(state.LastRemovedTerm > 0 ? $"-{state.LastRemovedTerm}" : "")}";
+        var suffix = state.LastRemovedTerm > 0 ? $"-{state.LastRemovedTerm}" : "";
+        var key = $"settings-{election.Name}-{election.PolicyRevision}{suffix}";
         var by = new OperatorNote("settings", "all members are configured with this policy", key, OperatorNote.Application);
         return new Command.ChangePolicy(election.Name, policy, by) { ExpectedRevision = election.PolicyRevision, FollowsSettings = true };
     }

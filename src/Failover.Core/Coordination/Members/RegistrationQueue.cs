@@ -6,7 +6,10 @@ namespace Failover.Coordination.Members;
 /// <summary>One session's registrations that may not be in the log yet, in arrival order.</summary>
 internal sealed class RegistrationQueue
 {
+    /// <summary>Has every waiting election. It may also have withdrawn ones, which are skipped.</summary>
     private readonly Queue<string> _order = [];
+
+    /// <summary>The registrations that have not been proposed. No election is both waiting and planned.</summary>
     private readonly Dictionary<string, Registration> _waiting = [];
 
     /// <summary>The registrations in the last proposal. They are kept until the next one, so that a failure loses none.</summary>
@@ -59,6 +62,9 @@ internal sealed class RegistrationQueue
     {
         var missing = _planned.Values.Where(isMissing).ToArray();
         _planned.Clear();
-        Array.ForEach(missing, Add);
+        foreach (var registration in missing)
+        {
+            Add(registration);
+        }
     }
 }

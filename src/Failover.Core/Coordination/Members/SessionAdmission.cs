@@ -37,6 +37,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     public void HandleHello(Link link)
     {
         var id = link.Id;
+        var last = context.State.LastIncarnationOf(id.Member);
         if (FindObstacle(link) is { } obstacle)
         {
             Reject(link, obstacle);
@@ -52,7 +53,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
                 Probe(link);
             }
         }
-        else if (context.State.LastIncarnationOf(id.Member) is var last && last >= id.Incarnation)
+        else if (last >= id.Incarnation)
         {
             context.Send(link, new SessionMessage.Outdated(last));
         }

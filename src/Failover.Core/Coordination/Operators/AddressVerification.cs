@@ -22,7 +22,7 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
     /// Returns the voter set to record, a rejection, or neither while probes run. A new voter has no address yet, unless the operator gave
     /// one.
     /// </summary>
-    public (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Verify(
+    public NextVoters Verify(
         ClusterState state, OperatorCommand.ChangeMember command, IReadOnlyList<Voter> next, Func<string, bool> isConnected)
     {
         var subject = SubjectOf(command);
@@ -32,9 +32,10 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         {
             var addresses = voters.ToImmutableSortedDictionary(voter => voter.Name, AddressOf, StringComparer.Ordinal);
             ImmutableArray<string> members = [.. addresses.Keys.Where(name => name == subject || isConnected(name))];
-            if (probes.Find(command.By.Key, addresses, members, AddsVoter(command) ? (subject!, voters) : null) is not { } findings)
+            var findings = probes.Find(command.By.Key, addresses, members, AddsVoter(command) ? (subject!, voters) : null);
+            if (findings is null)
             {
-                return (null, null);
+                return NextVoters.Pending;
             }
 
             if (subject is not null
@@ -46,17 +47,17 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
             }
 
             return (FindUnreachable(state, addresses, findings) ?? FindOutboundProblem(subject, findings)) is { } unreachable
-                ? (null, CommandTranslator.Refuse(command, OperatorOutcome.Conflict, unreachable, "member"))
-                : (voters, null);
+                ? NextVoters.Rejected(command, unreachable)
+                : NextVoters.Of(voters);
         }
 
-        return (null, CommandTranslator.Refuse(command, outcome, problem, "address"));
+        return NextVoters.Rejected(command, problem, outcome, "address");
     }
 
     private static bool AddsVoter(OperatorCommand command) =>
         command is OperatorCommand.AddMember || (command is OperatorCommand.ReplaceMember replace && replace.Next != replace.Member);
 
-    /// <summary>As a non-voting member it may have used a <c>Join</c> address, but a voter uses only the recorded ones.</summary>
+    /// <summary>A new voter may have joined through a <c>Join</c> address, but a voter uses only the recorded addresses.</summary>
     private static string? FindOutboundProblem(string? subject, IReadOnlyDictionary<string, AddressFinding> findings) =>
         subject is not null && findings[subject].Unreachable is { } unreachable
             ? $"{subject} cannot reach {unreachable}: if a voter has moved, record its address with 'failover members move NAME " +

@@ -13,10 +13,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
     /// <summary>Returns the log commands for an operator command, or none if it is already in progress or must wait.</summary>
     public IEnumerable<Command> Translate(ClusterState state, OperatorCommand command)
     {
-        if (command.About is { } election
-            && command is not OperatorCommand.NoteRefusal
-            && !state.Elections.ContainsKey(election)
-            && !(command is OperatorCommand.RemoveElection && state.PartitionSets.ContainsKey(election)))
+        if (command.About is { } election && IsUnknownElection(state, command, election))
         {
             return [Refuse(command, OperatorOutcome.NotFound, $"there is no election '{election}'; there are {ListElections(state)}")];
         }
@@ -29,11 +26,11 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             _ when command.ForLog() is { } known => [known],
             OperatorCommand.Approve c => [Approve(state, c)],
             OperatorCommand.PromoteMember c => Promote(state, c),
-            OperatorCommand.HandOverLeadership c => HandOver(state, c) is { } handOver ? [handOver] : [],
-            OperatorCommand.ResignLeader c => Resign(state, c) is { } resignation ? [resignation] : [],
+            OperatorCommand.HandOverLeadership c => HandOver(state, c),
+            OperatorCommand.ResignLeader c => Resign(state, c),
             OperatorCommand.DeposeLeader c => [Depose(state, c)],
-            OperatorCommand.DrainMember c => [(Command?)FindUnknown(c, c.Member) ?? new Command.Drain(c.Member, c.By)],
-            OperatorCommand.UndrainMember c => [(Command?)FindUnknown(c, c.Member) ?? new Command.Undrain(c.Member, c.By)],
+            OperatorCommand.DrainMember c => [RequireMember(c, c.Member, new Command.Drain(c.Member, c.By))],
+            OperatorCommand.UndrainMember c => [RequireMember(c, c.Member, new Command.Undrain(c.Member, c.By))],
             OperatorCommand.RemoveElection c => ElectionRemoval.Plan(context, state, c),
             OperatorCommand.ChangeMember c => _voters.Plan(state, c) is { } change ? [change] : [],
             _ => [Refuse(command, OperatorOutcome.Invalid, $"unknown command {command.GetType().Name}")],
@@ -45,19 +42,36 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         OperatorCommand command, OperatorOutcome outcome, string message, string? field = null, long request = 0) =>
         new(command.About, command.By, message) { Outcome = outcome, Verb = command.VerbName, Field = field, Request = request };
 
-    private static string ListElections(ClusterState state) => state.Elections.Count == 0
-        ? "none yet"
-        : string.Join(", ", state.Elections.Keys.Take(10)) + (state.Elections.Count > 10 ? " …" : "");
+    private static bool IsUnknownElection(ClusterState state, OperatorCommand command, string election) => command switch
+    {
+        OperatorCommand.NoteRefusal => false,
+        OperatorCommand.RemoveElection when state.PartitionSets.ContainsKey(election) => false,
+        _ => !state.Elections.ContainsKey(election),
+    };
 
-    /// <summary>Returns a rejection if the member is neither a voter nor known to the cluster, or null.</summary>
-    private Command.Refuse? FindUnknown(OperatorCommand command, string member) =>
-        context.Voters.Contains(member) || context.State.Members.ContainsKey(member)
-        ? null
-        : Refuse(
-            command,
-            OperatorOutcome.NotFound,
-            $"'{member}' is not a member; the members are {OperatorRules.List([.. context.Voters.Union(context.State.Members.Keys)])}",
-            "member");
+    private static string ListElections(ClusterState state)
+    {
+        const int MaxListed = 10;
+        if (state.Elections.Count == 0)
+        {
+            return "none yet";
+        }
+
+        var names = string.Join(", ", state.Elections.Keys.Take(MaxListed));
+        return state.Elections.Count > MaxListed ? $"{names} …" : names;
+    }
+
+    /// <summary>Returns the log command, or a rejection if the member is neither a voter nor known to the cluster.</summary>
+    private Command RequireMember(OperatorCommand command, string member, Command translated)
+    {
+        if (context.Voters.Contains(member) || context.State.Members.ContainsKey(member))
+        {
+            return translated;
+        }
+
+        var members = OperatorRules.List([.. context.Voters.Union(context.State.Members.Keys)]);
+        return Refuse(command, OperatorOutcome.NotFound, $"'{member}' is not a member; the members are {members}", "member");
+    }
 
     private Command Approve(ClusterState state, OperatorCommand.Approve command)
     {
@@ -89,7 +103,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
                 request.Number);
         }
 
-        if (Ineligible(state, election, member, command.Force, command.By) is { } why)
+        if (WhyIneligible(state, election, member, command.Force, command.By) is { } why)
         {
             return Refuse(command, OperatorOutcome.NotEligible, why, "candidate", request.Number);
         }
@@ -106,7 +120,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             return [];
         }
 
-        if (WhyStale(election, command, command.ExpectedTerm) is { } stale)
+        if (RejectIfStale(election, command, command.ExpectedTerm) is { } stale)
         {
             return [stale];
         }
@@ -121,7 +135,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             return [Refuse(command, OperatorOutcome.Conflict, taken)];
         }
 
-        if (Ineligible(state, election, command.Candidate, command.Force, command.By) is { } why)
+        if (WhyIneligible(state, election, command.Candidate, command.Force, command.By) is { } why)
         {
             return [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
         }
@@ -137,42 +151,62 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             return [Refuse(command, OperatorOutcome.Conflict, unauthorized)];
         }
 
-        return WhyNotMovable(election) is { } fixedBy
-            ? [Refuse(command, OperatorOutcome.Conflict, fixedBy)]
-            : [new Command.BeginHandOver(command.Election, election.Term, command.Candidate, command.By) { Force = true }];
+        if (WhyNotMovable(election) is { } obstacle)
+        {
+            return [Refuse(command, OperatorOutcome.Conflict, obstacle)];
+        }
+
+        return [new Command.BeginHandOver(command.Election, election.Term, command.Candidate, command.By) { Force = true }];
     }
 
     /// <summary>Returns a rejection if the command expects a term other than the current one, or null.</summary>
-    private static Command.Refuse? WhyStale(ElectionState election, OperatorCommand command, long? expectedTerm) =>
+    private static Command.Refuse? RejectIfStale(ElectionState election, OperatorCommand command, long? expectedTerm) =>
         expectedTerm is { } term && term != election.Term
             ? Refuse(command, OperatorOutcome.Stale, $"{election.Name} has changed: {DecisionRules.Describe(election)}", "expectedTerm")
             : null;
 
     /// <summary>Why the operator cannot promote the member, or null.</summary>
-    private string? Ineligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)
+    private string? WhyIneligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)
     {
         if (Ranking.Of(state, election, candidates).FindExclusion(member) is not { } exclusion)
         {
             return null;
         }
 
+        if (!exclusion.CanForce)
+        {
+            return $"{member} cannot lead {election.Name}: {exclusion.Reason}";
+        }
+
         var problem = $"{member} is not eligible to lead {election.Name}: {exclusion.Reason}";
-        return !exclusion.CanForce ? $"{member} cannot lead {election.Name}: {exclusion.Reason}"
-            : !force ? $"{problem}; force overrides that"
-            : string.IsNullOrWhiteSpace(by.Reason) ? $"force needs a reason: {problem}"
-            : null;
+        if (!force)
+        {
+            return $"{problem}; force overrides that";
+        }
+
+        return string.IsNullOrWhiteSpace(by.Reason) ? $"force needs a reason: {problem}" : null;
     }
 
-    private Command? Resign(ClusterState state, OperatorCommand.ResignLeader command)
+    private Command[] Resign(ClusterState state, OperatorCommand.ResignLeader command)
     {
         var election = state.Elections[command.Election];
-        return election.HandOver?.By.Key == command.By.Key ? null
-            : WhyStale(election, command, command.ExpectedTerm) is { } stale ? stale
-            : WhyNoResignation(election) is { } refusal ? Refuse(command, OperatorOutcome.Conflict, refusal)
-            : new Command.BeginHandOver(command.Election, election.Term, null, command.By)
-            {
-                ResignationMs = (int)context.Settings.ResignationQuarantine.TotalMilliseconds,
-            };
+        if (election.HandOver?.By.Key == command.By.Key)
+        {
+            return [];
+        }
+
+        if (RejectIfStale(election, command, command.ExpectedTerm) is { } stale)
+        {
+            return [stale];
+        }
+
+        if (WhyNoResignation(election) is { } obstacle)
+        {
+            return [Refuse(command, OperatorOutcome.Conflict, obstacle)];
+        }
+
+        var quarantineMs = (int)context.Settings.ResignationQuarantine.TotalMilliseconds;
+        return [new Command.BeginHandOver(command.Election, election.Term, null, command.By) { ResignationMs = quarantineMs }];
     }
 
     private static string? WhyNoResignation(ElectionState election) => election.Leader is null
@@ -183,43 +217,64 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         election.HandOver is { } other ? $"a handover of {election.Name}, requested by {other.By.Actor}, is in progress" : null;
 
     /// <summary>Why a single operator cannot move the leadership, or null.</summary>
-    private static string? WhyNotMovable(ElectionState election) => !ApprovalRules.OneOperatorDecides(election)
-        ? $"the policy of {election.Name} requires {election.Policy.Approvals} approvals: "
-            + "let the leader resign, then approve the promotion request"
-        : election.Pause is { } pause ? $"{election.Name} is paused by {pause.By.Actor}; resume it first"
-        : DescribeOtherHandOver(election);
+    private static string? WhyNotMovable(ElectionState election)
+    {
+        if (!ApprovalRules.OneOperatorDecides(election))
+        {
+            return $"the policy of {election.Name} requires {election.Policy.Approvals} approvals: "
+                + "let the leader resign, then approve the promotion request";
+        }
 
-    private Command? HandOver(ClusterState state, OperatorCommand.HandOverLeadership command)
+        if (election.Pause is { } pause)
+        {
+            return $"{election.Name} is paused by {pause.By.Actor}; resume it first";
+        }
+
+        return DescribeOtherHandOver(election);
+    }
+
+    private Command[] HandOver(ClusterState state, OperatorCommand.HandOverLeadership command)
     {
         var election = state.Elections[command.Election];
         if (election.HandOver?.By.Key == command.By.Key)
         {
-            return null;
+            return [];
         }
 
-        if (WhyStale(election, command, command.ExpectedTerm) is { } stale)
+        if (RejectIfStale(election, command, command.ExpectedTerm) is { } stale)
         {
-            return stale;
+            return [stale];
         }
 
-        if (WhyNoHandOver(state, election, command.Target, command.By) is not { } refusal)
+        if (WhyNoHandOver(state, election, command.Target, command.By) is { } obstacle)
         {
-            return new Command.BeginHandOver(command.Election, election.Term, command.Target, command.By) { IsRoutine = command.IsRoutine };
+            return [Refuse(command, OperatorOutcome.Conflict, obstacle)];
         }
 
-        return Refuse(command, OperatorOutcome.Conflict, refusal);
+        return [new Command.BeginHandOver(command.Election, election.Term, command.Target, command.By) { IsRoutine = command.IsRoutine }];
     }
 
-    private Command[] SetPolicyInFormat3(ClusterState state, OperatorCommand.SetPolicy command) =>
-        FormatGate.Check(context, state) switch
+    private Command[] SetPolicyInFormat3(ClusterState state, OperatorCommand.SetPolicy command)
+    {
+        var verdict = FormatGate.Check(context, state);
+        if (command.ExpectedRevision is { } expected && expected != state.Elections[command.Election].PolicyRevision)
         {
-            // A command that will be rejected as stale must not change the format.
-            _ when command.ExpectedRevision is { } expected && expected != state.Elections[command.Election].PolicyRevision =>
-                [command.ForLog()],
-            (true, _) => [],
-            (_, { } rejection) => [Refuse(command, OperatorOutcome.Conflict, rejection)],
-            _ => [new Command.RaiseFormat(DataFormat.WithRemovals), command.ForLog()],
-        };
+            // The state machine will reject the command as stale, so it must not change the format.
+            return [command.ForLog()];
+        }
+
+        if (verdict.MustWait)
+        {
+            return [];
+        }
+
+        if (verdict.Rejection is { } rejection)
+        {
+            return [Refuse(command, OperatorOutcome.Conflict, rejection)];
+        }
+
+        return [new Command.RaiseFormat(DataFormat.WithRemovals), command.ForLog()];
+    }
 
     private string? WhyNoHandOver(ClusterState state, ElectionState election, string? target, OperatorNote by)
     {
@@ -251,9 +306,12 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
 
         var others = ranking.Eligible.Where(candidate => candidate.Session.Member != leader.Member);
         var successors = others.Where(candidate => target is null || candidate.Session.Member == target).ToArray();
-        return successors.Length == 0 ? $"no other candidate of {election.Name} is eligible: {Explain(ranking, leader.Member)}"
-            : by.IsOperator ? null
-            : WhyNotWithinLimits(state, election, successors);
+        if (successors.Length == 0)
+        {
+            return $"no other candidate of {election.Name} is eligible: {Explain(ranking, leader.Member)}";
+        }
+
+        return by.IsOperator ? null : WhyNotWithinLimits(state, election, successors);
     }
 
     /// <summary>An application cannot start a handover if the successor would then have to wait for approval.</summary>

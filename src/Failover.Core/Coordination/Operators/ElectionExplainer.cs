@@ -11,7 +11,7 @@ namespace Failover.Coordination.Operators;
 /// <summary>Builds a human-readable explanation of an election's state. Stateless.</summary>
 internal sealed class ElectionExplainer(
     TermContext context,
-    ElectionWorklist worklist,
+    ElectionIndex index,
     CandidateTracker candidates,
     LeadershipReleases releases,
     VacancyFilling vacancies,
@@ -56,7 +56,7 @@ internal sealed class ElectionExplainer(
             return null;
         }
 
-        candidates.SetLeaderships(context.State, worklist.CountLeaderships(context.State));
+        candidates.SetLeaderships(context.State, index.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
         return new Explanation
         {

@@ -9,16 +9,24 @@ internal static class ElectionRemoval
     /// <summary>Returns the log commands, a rejection, or none while waiting for members to reconnect.</summary>
     public static IEnumerable<Command> Plan(TermContext context, ClusterState state, OperatorCommand.RemoveElection command)
     {
-        var (mustWait, rejection) = FormatGate.Check(context, state);
-        if ((rejection ?? RemovalRules.FindObstacle(state, command.Election)) is { } obstacle)
+        var verdict = FormatGate.Check(context, state);
+        if ((verdict.Rejection ?? RemovalRules.FindObstacle(state, command.Election)) is { } obstacle)
         {
             return [CommandTranslator.Refuse(command, OperatorOutcome.Conflict, obstacle)];
         }
 
+        if (verdict.MustWait)
+        {
+            return [];
+        }
+
         var removal = new Command.Remove(command.Election, command.By);
-        return mustWait ? []
-            : state.Format >= DataFormat.WithRemovals ? [removal]
-            : [new Command.RaiseFormat(DataFormat.WithRemovals), removal with { Remark = DescribeRaise(context, state) }];
+        if (state.Format >= DataFormat.WithRemovals)
+        {
+            return [removal];
+        }
+
+        return [new Command.RaiseFormat(DataFormat.WithRemovals), removal with { Remark = DescribeRaise(context, state) }];
     }
 
     private static string DescribeRaise(TermContext context, ClusterState state) =>

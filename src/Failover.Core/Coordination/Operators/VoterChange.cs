@@ -31,60 +31,56 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
         }
 
         var before = CurrentVoters(state);
-        var (next, refusal) = Change(state, command, before);
-        if (next is null)
+        var planned = Change(state, command, before);
+        if (planned.Voters is not { } next)
         {
-            return refusal;
+            return planned.Rejection;
         }
 
         if (FindMissing(state, next) is { } missing)
         {
-            return next.Any(voter => MayStillReconnect(state, voter.Name)) ? null : Refuse(command, missing);
+            return MayAnyReconnect(state, next) ? null : Refuse(command, missing);
         }
 
-        var (verified, rejection) = addresses.Verify(state, command, next, member => IsConnected(state, member));
-        return verified is null
-            ? next.Any(voter => MayStillReconnect(state, voter.Name)) ? null : rejection
-            : new Command.ChangeVoters(
-                [.. before.Select(voter => voter.Name)],
-                new VoterList(state.Generation + 1, [.. verified.OrderBy(voter => voter.Name, StringComparer.Ordinal)], command.By));
+        var verified = addresses.Verify(state, command, next, member => IsConnected(state, member));
+        if (verified.Voters is not { } voters)
+        {
+            return MayAnyReconnect(state, next) ? null : verified.Rejection;
+        }
+
+        return new Command.ChangeVoters(
+            [.. before.Select(voter => voter.Name)],
+            new VoterList(state.Generation + 1, [.. voters.OrderBy(voter => voter.Name, StringComparer.Ordinal)], command.By));
     }
 
-    private static Command.Refuse Refuse(
-        OperatorCommand command, string message, OperatorOutcome outcome = OperatorOutcome.Conflict, string field = "member") =>
-        CommandTranslator.Refuse(command, outcome, message, field);
+    private static Command.Refuse Refuse(OperatorCommand command, string message) =>
+        CommandTranslator.Refuse(command, OperatorOutcome.Conflict, message, "member");
 
     private static string List(IEnumerable<string> names) => string.Join(", ", names);
 
     /// <summary>Includes offline corrections, so that the next change records them instead of undoing them.</summary>
-    private ImmutableArray<Voter> CurrentVoters(ClusterState state) =>
-        context.Settings.FindStoredVoters() is { } stored && stored.Id == state.Voters?.Id
-            ? stored.Voters
-            : state.Voters?.Voters
-                ?? [.. context.Settings.Members.Select(member => new Voter(member, context.Settings.FindConfiguredAddress(member) ?? ""))];
-
-    private (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Change(
-        ClusterState state, OperatorCommand.ChangeMember command, ImmutableArray<Voter> before)
+    private ImmutableArray<Voter> CurrentVoters(ClusterState state)
     {
-        var known = before.FirstOrDefault(voter => voter.Name == command.Member);
-        if (command is OperatorCommand.AddMember add)
+        if (context.Settings.FindStoredVoters() is { } stored && stored.Id == state.Voters?.Id)
         {
-            return known is not null
-                ? (null, Refuse(command, $"{command.Member} is already a voter"))
-                : before is [var hidden] && VoterAddress.IsUnknown(hidden.Address)
-                ? (null, Refuse(
-                    command,
-                    $"other voters could not reach {hidden.Name}, because its port changes at every start; set its Member and Members, " +
-                    "restart it, and retry"))
-                : Admit(state, command, command.Member, add.Address, before);
+            return stored.Voters;
         }
 
-        if (known is null)
+        return state.Voters?.Voters
+            ?? [.. context.Settings.Members.Select(member => new Voter(member, context.Settings.FindConfiguredAddress(member) ?? ""))];
+    }
+
+    private NextVoters Change(ClusterState state, OperatorCommand.ChangeMember command, ImmutableArray<Voter> before)
+    {
+        if (command is OperatorCommand.AddMember add)
         {
-            return (null, Refuse(
-                command,
-                $"'{command.Member}' is not a voter; the voters are {List(before.Select(voter => voter.Name))}",
-                OperatorOutcome.NotFound));
+            return Add(state, add, before);
+        }
+
+        if (before.FirstOrDefault(voter => voter.Name == command.Member) is not { } known)
+        {
+            var names = List(before.Select(voter => voter.Name));
+            return NextVoters.Rejected(command, $"'{command.Member}' is not a voter; the voters are {names}", OperatorOutcome.NotFound);
         }
 
         var others = before.Remove(known);
@@ -93,50 +89,85 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
             OperatorCommand.ReplaceMember replace when replace.Next == command.Member =>
                 Renew(state, command, known, replace.Address, others),
             OperatorCommand.ReplaceMember replace when before.Any(voter => voter.Name == replace.Next) =>
-                (null, Refuse(command, $"{replace.Next} is already a voter", field: "next")),
+                NextVoters.Rejected(command, $"{replace.Next} is already a voter", field: "next"),
             OperatorCommand.ReplaceMember replace when IsConnected(state, command.Member) =>
-                (null, Refuse(command, $"{command.Member} is running; add {replace.Next} first, then remove {command.Member}")),
+                NextVoters.Rejected(command, $"{command.Member} is running; add {replace.Next} first, then remove {command.Member}"),
             OperatorCommand.ReplaceMember replace => Admit(state, command, replace.Next, replace.Address, others, "next"),
             OperatorCommand.MoveMember move => Move(state, command, known, move.Address.Trim(), others),
-            _ when others.IsEmpty => (null, Refuse(command, $"{command.Member} is the only voter; add another first")),
-            _ => (others, null),
+            _ when others.IsEmpty => NextVoters.Rejected(command, $"{command.Member} is the only voter; add another first"),
+            _ => NextVoters.Of(others),
         };
+    }
+
+    private static NextVoters Add(ClusterState state, OperatorCommand.AddMember command, ImmutableArray<Voter> before)
+    {
+        if (before.Any(voter => voter.Name == command.Member))
+        {
+            return NextVoters.Rejected(command, $"{command.Member} is already a voter");
+        }
+
+        if (before is [var only] && VoterAddress.IsUnknown(only.Address))
+        {
+            return NextVoters.Rejected(
+                command,
+                $"other voters could not reach {only.Name}, because its port changes at every start; set its Member and Members, " +
+                "restart it, and retry");
+        }
+
+        return Admit(state, command, command.Member, command.Address, before);
     }
 
     /// <summary>
     /// Lets a voter return with an empty data directory. It has not voted in the next voter set, so losing its Raft state is safe. Every
     /// entry that it acknowledged is also stored on the majority that ends the current voter set without it.
     /// </summary>
-    private (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Renew(
-        ClusterState state, OperatorCommand command, Voter known, string? address, ImmutableArray<Voter> others)
+    private NextVoters Renew(ClusterState state, OperatorCommand command, Voter known, string? address, ImmutableArray<Voter> others)
     {
+        if (IsConnected(state, known.Name))
+        {
+            return NextVoters.Rejected(command, $"{known.Name} is running; stop it, retry, and then start it with an empty data directory");
+        }
+
         var moved = address is null ? known : known with { Address = address.Trim(), IsAddressGiven = true };
-        return IsConnected(state, known.Name)
-            ? (null, Refuse(command, $"{known.Name} is running; stop it, retry, and then start it with an empty data directory"))
-            : ([.. others, moved with { RenewedIn = state.Generation + 1 }], null);
+        return NextVoters.Of([.. others, moved with { RenewedIn = state.Generation + 1 }]);
     }
 
-    private static (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Move(
-        ClusterState state, OperatorCommand command, Voter known, string address, ImmutableArray<Voter> others)
+    private static NextVoters Move(ClusterState state, OperatorCommand command, Voter known, string address, ImmutableArray<Voter> others)
     {
         var moved = known with { Address = address, IsAddressGiven = true };
-        return moved == known && state.Voters?.Voters.Contains(moved) == true
-            ? (null, Refuse(command, $"{known.Name} is already at {address}", field: "address"))
-            : ([.. others, moved], null);
+        if (moved == known && state.Voters?.Voters.Contains(moved) == true)
+        {
+            return NextVoters.Rejected(command, $"{known.Name} is already at {address}", field: "address");
+        }
+
+        return NextVoters.Of([.. others, moved]);
     }
 
-    private static (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Admit(
+    private static NextVoters Admit(
         ClusterState state, OperatorCommand command, string member, string? address, ImmutableArray<Voter> others, string field = "member")
     {
-        var session = state.SessionOf(member);
-        var problem = session is null
-            ? $"no member named '{member}' has joined; start it with the settings Join, Member, ListenAddress and DataDirectory, and retry"
-            : !session.CanVote ? $"{member} has no data directory, so it cannot be a voter; set its DataDirectory, restart it, and retry"
-            : others.Length >= MaxVoters ? $"the cluster already has the maximum of {MaxVoters} voters"
-            : null;
-        return problem is null
-            ? ([.. others, new Voter(member, address?.Trim() ?? "") { IsAddressGiven = address is not null }], null)
-            : (null, Refuse(command, problem, session is null ? OperatorOutcome.NotFound : OperatorOutcome.Conflict, field));
+        if (state.SessionOf(member) is not { } session)
+        {
+            return NextVoters.Rejected(
+                command,
+                $"no member named '{member}' has joined; start it with the settings Join, Member, ListenAddress and DataDirectory, " +
+                "and retry",
+                OperatorOutcome.NotFound,
+                field);
+        }
+
+        if (!session.CanVote)
+        {
+            var problem = $"{member} has no data directory, so it cannot be a voter; set its DataDirectory, restart it, and retry";
+            return NextVoters.Rejected(command, problem, field: field);
+        }
+
+        if (others.Length >= MaxVoters)
+        {
+            return NextVoters.Rejected(command, $"the cluster already has the maximum of {MaxVoters} voters", field: field);
+        }
+
+        return NextVoters.Of([.. others, new Voter(member, address?.Trim() ?? "") { IsAddressGiven = address is not null }]);
     }
 
     /// <summary>Why the next voter set could not take over, or null.</summary>
@@ -155,15 +186,22 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
 
         var missing = names.Where(name => !IsConnected(state, name)).ToArray();
         var needed = VoterSet.QuorumOf(names.Length);
-        return names.Length - missing.Length >= needed
-            ? null
-            : $"the voters would be {List(names)}, and {List(missing)} {(missing.Length == 1 ? "is" : "are")} not connected, " +
-                $"so there would be no majority. Start {(missing.Length == 1 ? "it" : "them")} first";
+        if (names.Length - missing.Length >= needed)
+        {
+            return null;
+        }
+
+        var (verb, pronoun) = missing.Length == 1 ? ("is", "it") : ("are", "them");
+        return $"the voters would be {List(names)}, and {List(missing)} {verb} not connected, " +
+            $"so there would be no majority. Start {pronoun} first";
     }
 
     /// <summary>Whether a member has a session on an open channel.</summary>
     private bool IsConnected(ClusterState state, string member) =>
         member == context.Settings.Self || (state.SessionOf(member) is { } session && context.Links.Of(session.Id) is not null);
+
+    private bool MayAnyReconnect(ClusterState state, IEnumerable<Voter> voters) =>
+        voters.Any(voter => MayStillReconnect(state, voter.Name));
 
     /// <summary>
     /// Whether a member has a session but has not reconnected to this new coordinator yet. The command waits, because it takes at most one

@@ -67,13 +67,11 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
 
         var ranking = Ranking.Of(plan.State, election, candidates);
-        if (ranking.Eligible.Count > 0 || election.Request is not null)
+        var hasDecision = ranking.Eligible.Count > 0 || election.Request is not null;
+        if (hasDecision && IsSettling(plan.State, election, ranking))
         {
-            if (IsSettling(plan.State, election, ranking))
-            {
-                _waiting[election.Name] = "waiting for better candidates to connect";
-                return;
-            }
+            _waiting[election.Name] = "waiting for better candidates to connect";
+            return;
         }
 
         election = DropLostHandOver(plan, election, ranking);
@@ -223,15 +221,21 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             null => WhileUndecided(election, ranking, $"the policy '{election.Policy.Name}' is deciding"),
             { Kind: PromotionVerdictKind.Wait } verdict => new PromotionDecision.Wait(verdict.Reason ?? "its policy waits", IsFinal: true),
             { Kind: PromotionVerdictKind.RequireApproval } verdict => PromotionRules.Propose(state, election, ordered, verdict.Reason),
-            { Member: var choice } =>
-                ordered.FirstOrDefault(candidate => choice is null || candidate.Session.Member == choice) is { } chosen
-                    ? new PromotionDecision.Promote(chosen.Session, election.PolicyRevision)
-                    : PromotionRules.Propose(
-                        state,
-                        election,
-                        ordered,
-                        $"its policy chose {choice}, which cannot be promoted: {ranking.FindExclusion(choice!)?.Reason}"),
+            { Member: var choice } => PromoteChoice(state, election, ranking, choice),
         };
+    }
+
+    /// <summary>Promotes a custom policy's choice, or the best candidate if it named none. An ineligible choice needs approval.</summary>
+    private static PromotionDecision PromoteChoice(ClusterState state, ElectionState election, Ranking ranking, string? choice)
+    {
+        var ordered = PromotionRules.InOrder(election, ranking);
+        if (ordered.FirstOrDefault(candidate => choice is null || candidate.Session.Member == choice) is { } chosen)
+        {
+            return new PromotionDecision.Promote(chosen.Session, election.PolicyRevision);
+        }
+
+        var why = $"its policy chose {choice}, which cannot be promoted: {ranking.FindExclusion(choice!)?.Reason}";
+        return PromotionRules.Propose(state, election, ordered, why);
     }
 
     private PolicyEvaluation StartEvaluation(ElectionState election, ImmutableArray<SessionId> candidates, PromotionContext about)
