@@ -240,7 +240,11 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     public void Close()
     {
         OnLeaseEnded();
-        _commands.ForEach(pending => pending.Completion.TrySetResult(null));
+        foreach (var pending in _commands)
+        {
+            pending.Completion.TrySetResult(null);
+        }
+
         foreach (var waiting in _queries.Values)
         {
             waiting.TrySetException(new FailoverException(HasStopped));

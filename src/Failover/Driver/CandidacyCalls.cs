@@ -12,8 +12,14 @@ internal sealed class CandidacyCalls(DriverContext context)
     private const int MaxPerInput = 1_000;
 
     private readonly Lock _gate = new();
+
+    /// <summary>The waiting calls. While there are any after <see cref="Open"/>, the inbox has an input that takes them.</summary>
     private readonly Queue<Call> _calls = [];
+
+    /// <summary>Null until <see cref="Open"/>.</summary>
     private ElectionNotifier? _notifier;
+
+    /// <summary>Whether the loop has ended. From then on, the queue stays empty.</summary>
     private bool _isClosed;
 
     private enum Kind
@@ -25,7 +31,7 @@ internal sealed class CandidacyCalls(DriverContext context)
         DeclareComplete,
     }
 
-    /// <summary>For the loop thread only.</summary>
+    /// <summary>The calls that wait for the cluster. For the loop thread only.</summary>
     public CandidacyWaiters Waiters { get; } = new(context);
 
     /// <summary>Joins an election, or waits again for an earlier join. Without a registration, the election is only observed.</summary>

@@ -22,7 +22,11 @@ internal sealed class ClusterEventReporter(
     public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNew, bool isCoordinator)
     {
         _hasChanges |= _leaders.Report(state, events, isNew, isCoordinator);
-        _policies.CompareRegistered(state).ForEach(Add);
+        foreach (var difference in _policies.CompareRegistered(state))
+        {
+            Add(difference);
+        }
+
         foreach (var change in events)
         {
             if (isNew || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)

@@ -8,10 +8,19 @@ internal sealed class DriverLoop(
     DriverContext context, ElectionNotifier notifier, SessionRole sessionRole, CoordinatorRole coordinatorRole, EntrySizer entrySizer)
 {
     private readonly Queue<Input> _inputs = [];
+
+    /// <summary>The ticks of <see cref="BusySince"/>, or zero while the loop is idle. Other threads read it.</summary>
     private long _busySince;
 
     /// <inheritdoc cref="Raft.IReplicatedLogObserver.BusySince" />
-    public TimeSpan? BusySince => Volatile.Read(ref _busySince) is not 0 and var since ? new TimeSpan(since) : null;
+    public TimeSpan? BusySince
+    {
+        get
+        {
+            var ticks = Volatile.Read(ref _busySince);
+            return ticks == 0 ? null : new TimeSpan(ticks);
+        }
+    }
 
     /// <summary>Runs until the inbox is closed and empty, or until an exception, after which the core's state is unknown.</summary>
     /// <param name="onFailed">Called with the exception, after every leadership has ended.</param>
@@ -108,7 +117,10 @@ internal sealed class DriverLoop(
         TimeSpan? earliest = null;
         foreach (var wakeAt in (ReadOnlySpan<TimeSpan?>)[context.Session.WakeAt, context.Coordinator.WakeAt, notifier.PublishDueAt])
         {
-            earliest = earliest is null || wakeAt < earliest ? wakeAt ?? earliest : earliest;
+            if (earliest is null || wakeAt < earliest)
+            {
+                earliest = wakeAt;
+            }
         }
 
         return earliest - context.Now;

@@ -67,15 +67,23 @@ internal static class ElectionSnapshots
     {
         var isRollback = snapshot.Term < state.LowestTerm
             && (snapshot.Term < published.Term || (snapshot.Term == published.Term && published.IsVacant));
-        return !isRollback ? snapshot
-            : published.IsVacant ? null
-            : published with
-            {
-                Leader = null,
-                IsSelf = false,
-                Cause = VacancyCause.Operator,
-                Since = state.Audit.Records is [.., var newest] ? newest.At : published.Since,
-            };
+        if (!isRollback)
+        {
+            return snapshot;
+        }
+
+        if (published.IsVacant)
+        {
+            return null;
+        }
+
+        return published with
+        {
+            Leader = null,
+            IsSelf = false,
+            Cause = VacancyCause.Operator,
+            Since = state.Audit.Records is [.., var newest] ? newest.At : published.Since,
+        };
     }
 
     private static LeaderInfo Describe(ClusterState state, SessionId leader)

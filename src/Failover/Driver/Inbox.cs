@@ -23,7 +23,7 @@ internal sealed class Inbox(TimeProvider timeProvider)
     }
 
     /// <summary>
-    /// Posts an input, which is called with the time at which it is taken. False, and ignored, after <see cref="Close"/>.
+    /// Posts an input, which is called with the time at which it is taken. After <see cref="Close"/>, it is ignored and false is returned.
     /// </summary>
     public bool Post(Action<TimeSpan> input, bool isAwaited = false)
     {
@@ -57,7 +57,11 @@ internal sealed class Inbox(TimeProvider timeProvider)
                 Monitor.Wait(_gate, Milliseconds(timeout));
             }
 
-            _waiting.ForEach(into.Enqueue);
+            foreach (var input in _waiting)
+            {
+                into.Enqueue(input);
+            }
+
             _waiting.Clear();
             return !_closed || into.Count > 0;
         }

@@ -18,7 +18,7 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
 {
     private const string VacancyKind = "vacancy";
 
-    /// <summary>Null until this member has caught up.</summary>
+    /// <summary>The elections as they were last reported; null until this member has caught up.</summary>
     private ElectionTable? _reported;
 
     /// <summary>Reports an applied entry or snapshot. Of the history that a starting member replays, only the result is logged.</summary>
@@ -26,7 +26,8 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
     public bool Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNew, bool isCoordinator)
     {
         var isFirst = _reported is null;
-        if (isFirst && !isNew && !isCoordinator && state.SessionOf(context.Self)?.Process != context.Settings.Session.Process)
+        var hasSession = state.SessionOf(context.Self)?.Process == context.Settings.Session.Process;
+        if (isFirst && !isNew && !isCoordinator && !hasSession)
         {
             return false;
         }
@@ -45,7 +46,8 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
         var hasChanged = false;
         foreach (var name in names.Order(StringComparer.Ordinal))
         {
-            var (known, election) = (before.GetValueOrDefault(name), state.Elections.GetValueOrDefault(name));
+            var known = before.GetValueOrDefault(name);
+            var election = state.Elections.GetValueOrDefault(name);
             if (election is not { Term: > 0 } || !(isVoter || isOwn(name)))
             {
                 // A group's election disappears with its last candidate, which is no vacancy.
@@ -59,11 +61,7 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
             {
                 hasChanged = true;
                 context.Changes.Withdraw(VacancyKind, name);
-                context.Changes.Add(
-                    election.IsVacant ? Vacancy(election, isCoordinator)
-                    : isFirst && !promoted.Contains(name) ? Leader(election, isPromotion: false)
-                    : FailoverLog.PreviousLeaderOf(election) is null ? Leader(election, isCoordinator)
-                    : Failover(election, vacated[name].LastOrDefault() ?? known?.Reason, isCoordinator));
+                context.Changes.Add(Describe(election, known));
             }
 
             // The approvals of one incident arrive in several commands, whose promotions belong in one summary.
@@ -72,6 +70,26 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
         }
 
         return hasChanged;
+
+        ElectionChange Describe(ElectionState election, ElectionState? known)
+        {
+            if (election.IsVacant)
+            {
+                return Vacancy(election, isCoordinator);
+            }
+
+            if (isFirst && !promoted.Contains(election.Name))
+            {
+                return Leader(election, isPromotion: false);
+            }
+
+            if (FailoverLog.PreviousLeaderOf(election) is null)
+            {
+                return Leader(election, isPromotion: isCoordinator);
+            }
+
+            return Failover(election, vacated[election.Name].LastOrDefault() ?? known?.Reason, isCoordinator);
+        }
     }
 
     private static bool IsInProgress(ElectionState? election) =>
@@ -86,15 +104,20 @@ internal sealed class LeaderChangeReporter(DriverContext context, Func<string, b
     /// <summary>Lists the distinct values, with their counts if there are several.</summary>
     private static string Tally(IReadOnlyList<ElectionChange> changes, Func<ElectionState, string?> select)
     {
-        var counts = changes.CountBy(change => select(change.State!) ?? "unknown").OrderBy(count => count.Key, StringComparer.Ordinal);
-        return counts.ToArray() is [var only] ? only.Key : NameList.Of([.. counts.Select(count => $"{count.Key} for {count.Value}")]);
+        var counts = changes.CountBy(change => select(change.State!) ?? "unknown")
+            .OrderBy(count => count.Key, StringComparer.Ordinal)
+            .ToArray();
+        return counts.Length == 1 ? counts[0].Key : NameList.Of([.. counts.Select(count => $"{count.Key} for {count.Value}")]);
     }
 
-    private static string CausesOf(IReadOnlyList<ElectionChange> changes) =>
-        Tally(changes, election => $"{election.Cause}")
-        + (changes.All(change => change.Reason == changes[0].Reason) ? DetailOf(changes[0].Reason) : "");
+    private static string CausesOf(IReadOnlyList<ElectionChange> changes)
+    {
+        var causes = Tally(changes, election => $"{election.Cause}");
+        var reason = changes[0].Reason;
+        return changes.All(change => change.Reason == reason) ? causes + DetailOf(reason) : causes;
+    }
 
-    /// <summary>A first leader, or one from before this member started. Event 1000 already covers this member itself.</summary>
+    /// <summary>Describes a first leader, or one from before this member started. Event 1000 already covers this member itself.</summary>
     private ElectionChange Leader(ElectionState election, bool isPromotion)
     {
         var leader = election.Leader!.Value.Member;

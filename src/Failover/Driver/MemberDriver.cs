@@ -79,10 +79,21 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public TimeSpan? BusySince => _loop?.BusySince;
 
     /// <inheritdoc />
-    public bool MayHaveSlowerCoordinator => _context.Settings.Session.Timing.IsDerived
-        && _lastCoordinator is var coordinator && coordinator != _context.Self
-        && !(coordinator is not null
-            && _context.Feed.State.SessionOf(coordinator)?.Lease?.LeaseMs <= _context.Settings.Session.LeaseRules.LeaseMs);
+    public bool MayHaveSlowerCoordinator
+    {
+        get
+        {
+            var own = _context.Settings.Session;
+            var coordinator = _lastCoordinator;
+            if (!own.Timing.IsDerived || coordinator == _context.Self)
+            {
+                return false;
+            }
+
+            var lease = coordinator is null ? null : _context.Feed.State.SessionOf(coordinator)?.Lease;
+            return lease is null || lease.LeaseMs > own.LeaseRules.LeaseMs;
+        }
+    }
 
     public LeaseDiagnosis LeaseDiagnosis { get; }
 

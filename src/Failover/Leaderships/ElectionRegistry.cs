@@ -126,7 +126,11 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         var election = _factory.Create(key.Election, _settings.Groups[key.Group], key);
         lock (_gate)
         {
-            _groupHandlers[key.Group].ForEach(election.AddHandler);
+            foreach (var handler in _groupHandlers[key.Group])
+            {
+                election.AddHandler(handler);
+            }
+
             _joined[key.Election] = [.. _joined.GetValueOrDefault(key.Election, []), election];
         }
 

@@ -158,10 +158,17 @@ internal sealed class LeaderElection(
             await ending.CancelAsync().ConfigureAwait(false);
         }
 
-        return isConfirmed ? leadership
-            : !leadership.IsHeld ? throw new LeadershipLostException(Name, leadership.Term)
-            : throw new FailoverException(
-                $"Election '{Name}': the leadership in term {leadership.Term} could not be confirmed with a quorum.");
+        if (isConfirmed)
+        {
+            return leadership;
+        }
+
+        if (!leadership.IsHeld)
+        {
+            throw new LeadershipLostException(Name, leadership.Term);
+        }
+
+        throw new FailoverException($"Election '{Name}': the leadership in term {leadership.Term} could not be confirmed with a quorum.");
     }
 
     /// <inheritdoc />
