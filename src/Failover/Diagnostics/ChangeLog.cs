@@ -11,18 +11,22 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
 #pragma warning restore CA1001
 {
     private readonly Lock _gate = new();
+
+    /// <summary>The waiting changes by kind and election. Kinds are in order of arrival, and none is empty.</summary>
     private readonly OrderedDictionary<string, Dictionary<string, ElectionChange>> _kinds = [];
 
     /// <summary>The elections that are expected to get a new leader at any moment.</summary>
     private readonly HashSet<string> _inProgress = [];
 
     private ITimer? _timer;
+
+    /// <summary>When the current batch was first scheduled. Meaningful only while the timer exists.</summary>
     private long _startedAt;
 
     /// <summary>How long a batch waits for a further change.</summary>
     public TimeSpan QuietTime { get; set; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How long it waits while a failover is in progress. A vacancy that ends sooner is logged only as a failover.</summary>
+    /// <summary>How long a batch waits while a failover is in progress. A vacancy that ends sooner is logged only as a failover.</summary>
     public TimeSpan FailoverTime { get; set; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The longest delay of any event, if changes keep arriving.</summary>
@@ -40,7 +44,8 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
 
             if (!_kinds.TryGetValue(change.Kind, out var changes))
             {
-                _kinds.Add(change.Kind, changes = []);
+                changes = [];
+                _kinds.Add(change.Kind, changes);
             }
 
             changes.Add(change.Election, change);
@@ -64,7 +69,14 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
     {
         lock (_gate)
         {
-            _ = isInProgress ? _inProgress.Add(election) : _inProgress.Remove(election);
+            if (isInProgress)
+            {
+                _inProgress.Add(election);
+            }
+            else
+            {
+                _inProgress.Remove(election);
+            }
         }
     }
 
@@ -80,10 +92,14 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
                 return;
             }
 
-            _startedAt = _timer is null ? timeProvider.GetTimestamp() : _startedAt;
-            var wait = _inProgress.Count > 0 ? FailoverTime : isOnlyElection ? TimeSpan.Zero : QuietTime;
-            var left = MaxDelay - timeProvider.GetElapsedTime(_startedAt);
-            wait = wait < left ? wait : left;
+            if (_timer is null)
+            {
+                _startedAt = timeProvider.GetTimestamp();
+            }
+
+            var untilMaxDelay = MaxDelay - timeProvider.GetElapsedTime(_startedAt);
+            var preferred = PreferredWait(isOnlyElection);
+            var wait = preferred < untilMaxDelay ? preferred : untilMaxDelay;
             if (wait <= TimeSpan.Zero)
             {
                 Flush();
@@ -104,25 +120,53 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
             ElectionChange[][] kinds = [.. _kinds.Values.Select(changes => changes.Values.ToArray())];
             _kinds.Clear();
             _inProgress.Clear();
-            Array.ForEach(kinds, Write);
+            foreach (var changes in kinds)
+            {
+                Write(changes);
+            }
         }
     }
 
+    /// <summary>Logs a single change at its level. Several changes are logged at debug level, followed by one summary.</summary>
     private static void Write(ElectionChange[] changes)
     {
         var first = changes[0];
-        first.Log(changes.Length == 1 || first.KeepsFirst ? first.Level : LogLevel.Debug);
-        if (changes.Length > 1)
+        if (changes.Length == 1)
         {
-            Array.ForEach(changes[1..], change => change.Log(LogLevel.Debug));
-            first.LogSummary(changes.Max(change => change.Level), changes);
+            first.Log(first.Level);
+            return;
         }
+
+        first.Log(first.KeepsFirst ? first.Level : LogLevel.Debug);
+        foreach (var change in changes.Skip(1))
+        {
+            change.Log(LogLevel.Debug);
+        }
+
+        first.LogSummary(changes.Max(change => change.Level), changes);
+    }
+
+    private TimeSpan PreferredWait(bool isOnlyElection)
+    {
+        if (_inProgress.Count > 0)
+        {
+            return FailoverTime;
+        }
+
+        return isOnlyElection ? TimeSpan.Zero : QuietTime;
     }
 
     /// <summary>Whether the change would be logged before an earlier one of its election. Kinds are logged in order of arrival.</summary>
-    private bool WouldReorder(ElectionChange change) =>
-        _kinds.IndexOf(change.Kind) is >= 0 and var index
-        && _kinds.Values.Skip(index).Any(changes => changes.GetValueOrDefault(change.Election)?.IsLocal == change.IsLocal);
+    private bool WouldReorder(ElectionChange change)
+    {
+        var index = _kinds.IndexOf(change.Kind);
+        if (index < 0)
+        {
+            return false;
+        }
+
+        return _kinds.Values.Skip(index).Any(changes => changes.GetValueOrDefault(change.Election)?.IsLocal == change.IsLocal);
+    }
 
     private void StopTimer()
     {
