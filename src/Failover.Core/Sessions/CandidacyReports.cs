@@ -5,9 +5,8 @@ namespace Failover.Sessions;
 
 /// <summary>Sends registrations and leaves until the cluster has the candidacies that the application wants.</summary>
 /// <remarks>
-/// Joins and leaves have no acknowledgement, because a proposal that the coordinator gave up on may still be committed after a later
-/// message. Instead, the member verifies the applied state after each message, and whenever that state moves away from what the application
-/// wants. It does so once a later renewal is confirmed: until then, the coordinator's state may be older than this member's.
+/// <see cref="Candidacies"/> records a join or a leave, <see cref="CandidacyQueue"/> paces it, <see cref="CandidacySender"/> sends it, and
+/// <see cref="CandidacyVerifier"/> checks its effect.
 /// </remarks>
 internal sealed class CandidacyReports
 {
@@ -17,6 +16,7 @@ internal sealed class CandidacyReports
     private readonly Candidacies _candidacies;
     private readonly CandidacyQueue _queue;
     private readonly CandidacySender _sender;
+    private readonly CandidacyVerifier _verifier;
     private readonly OrphanWatch _orphans;
     private ClusterState _state = ClusterState.Initial;
 
@@ -33,6 +33,7 @@ internal sealed class CandidacyReports
         _sender = new CandidacySender(settings, channel, output);
         _orphans = new OrphanWatch(_candidacies);
         Positions = new PositionReports(channel);
+        _verifier = new CandidacyVerifier(_member, _candidacies, _queue, _sender, Positions);
     }
 
     /// <summary>Raised after a leave is sent. A leadership is released only then, so that this member is not promoted again.</summary>
@@ -53,7 +54,9 @@ internal sealed class CandidacyReports
             return !_candidacies.MustLeave(_state, election);
         }
 
-        return _state.Format < DataFormat.WithGroups && FindRejection(NameSyntax.AllOf(NameSyntax.GroupOf(election)!)) is not null;
+        // A cluster with an earlier data format rejects the whole group, so the join cannot proceed.
+        var wholeGroup = NameSyntax.AllOf(NameSyntax.GroupOf(election)!);
+        return _state.Format < DataFormat.WithGroups && FindRejection(wholeGroup) is not null;
     }
 
     /// <summary>Returns why the coordinator has rejected the registration, or null.</summary>
@@ -88,8 +91,8 @@ internal sealed class CandidacyReports
     }
 
     /// <summary>
-    /// Records that the application has joined all the keys of the group that it wants, and leaves those of this member's earlier process.
-    /// If they are the complete list of the group, it also leaves the orphans, which retires them.
+    /// Records that the application has joined all the keys of the group that it wants, and leaves the other keys of this member's
+    /// earlier process. If the joined keys are the complete list of the group, it also leaves the orphans, which retires them.
     /// </summary>
     public void Declare(string group, bool isComplete, TimeSpan now)
     {
@@ -142,14 +145,14 @@ internal sealed class CandidacyReports
         foreach (var election in changed.Where(election => NameSyntax.GroupOf(election) is not null))
         {
             _orphans.Update(state, election);
-            Compare(before, election, isSnapshot);
+            _verifier.Compare(before, state, election, isSnapshot);
             if (HasTakenEffect(election))
             {
                 _queue.Completed(election);
             }
             else if (_queue.IsWaiting(election) && !Has(election) && IsLeader(election))
             {
-                // This member is about to decline a promotion, and would be promoted again and again until the leave's turn.
+                // Send the leave ahead of the queue. Until it arrives, this member would be promoted and decline again and again.
                 MarkSent(election);
                 urgent.Add(election);
             }
@@ -162,18 +165,7 @@ internal sealed class CandidacyReports
     /// <summary>Repeats the joins and leaves from before the last confirmed renewal that the applied state lacks.</summary>
     public void Verify()
     {
-        foreach (var election in _queue.TakeVerifiable())
-        {
-            if (_candidacies.Differs(_state, election))
-            {
-                _queue.Repeat(election);
-            }
-            else if (!_queue.IsWaiting(election))
-            {
-                _candidacies.EndLeave(election);
-            }
-        }
-
+        _verifier.Verify(_state);
         SendQueued();
     }
 
@@ -187,6 +179,16 @@ internal sealed class CandidacyReports
             _queue.Add(election);
         }
 
+        var immediate = QueueRegistrations(session);
+        _sender.SendPartitionSets();
+        _sender.SendRegistrations(immediate, isLast: !_isRegistering);
+        SendQueued();
+        Positions.SendAll();
+    }
+
+    /// <summary>Queues the joins that a new channel must repeat, and returns the registrations that bypass the queue.</summary>
+    private List<Registration> QueueRegistrations(SessionId session)
+    {
         // The end of a non-voting member's last session has removed its candidacies, even if this member has not applied that yet.
         var isStateOutdated = _state.SessionOf(_member) is { IsJoined: true } known && known.Id != session;
         _isRegistering = false;
@@ -211,58 +213,12 @@ internal sealed class CandidacyReports
             }
         }
 
-        _sender.SendPartitionSets();
-        _sender.SendRegistrations(immediate, isLast: !_isRegistering);
-        SendQueued();
-        Positions.SendAll();
-    }
-
-    private void Compare(ClusterState before, string election, bool isSnapshot)
-    {
-        if (_candidacies.MustJoin(_state, election))
-        {
-            if (isSnapshot || !_candidacies.MustJoin(before, election))
-            {
-                _queue.VerifyLater(election);
-            }
-        }
-        else if (_candidacies.MustLeave(_state, election))
-        {
-            if (isSnapshot || !_candidacies.MustLeave(before, election))
-            {
-                _candidacies.BeginLeave(election);
-                _queue.VerifyLater(election);
-            }
-        }
-        else if (_candidacies.MustJoin(before, election))
-        {
-            // The coordinator may have discarded a position that arrived before it accepted the registration.
-            Positions.Repeat(election);
-            _sender.ForgetRejection(election);
-        }
-        else if (_candidacies.Leaving.Contains(election))
-        {
-            FollowLeave(before, election);
-        }
-    }
-
-    /// <summary>A leave has taken effect only if it was not the end of the session that removed the candidacy.</summary>
-    private void FollowLeave(ClusterState before, string election)
-    {
-        var isSameSession = before.SessionOf(_member) is { } session && _state.IsOpen(session.Id);
-        if (isSameSession && _candidacies.Differs(before, election) && !_candidacies.Differs(_state, election))
-        {
-            _candidacies.EndLeave(election);
-        }
-        else if (!isSameSession)
-        {
-            _queue.VerifyLater(election);
-        }
+        return immediate;
     }
 
     /// <summary>
-    /// The promotion is most of a join's work, so a join counts until the election has a leader, unless it may be waiting for candidates
-    /// or an approval.
+    /// Whether the cluster has done the work of the last join or leave. The promotion is most of a join's work, so a join is in flight
+    /// until the election has a leader, unless the election may be waiting for candidates or an approval.
     /// </summary>
     private bool HasTakenEffect(string election)
     {
@@ -314,8 +270,12 @@ internal sealed class CandidacyReports
         }
 
         SendLeaves(leaves);
-        _sender.SendRegistrations(joins, isLast: _isRegistering && _queue.IsEmpty);
-        _isRegistering &= !_queue.IsEmpty;
+        var isLast = _isRegistering && _queue.IsEmpty;
+        _sender.SendRegistrations(joins, isLast);
+        if (isLast)
+        {
+            _isRegistering = false;
+        }
     }
 
     private void SendLeaves(List<string> elections)

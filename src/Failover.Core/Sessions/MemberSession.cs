@@ -7,9 +7,12 @@ namespace Failover.Sessions;
 /// The member's side of a session. Renews the lease with the coordinator, and decides when this process's leaderships begin and end (rules
 /// 1, 5 and 8). Pure: the caller supplies the time and executes the outputs. Not thread-safe.
 /// </summary>
+/// <remarks>
+/// This class only passes each input to the part that handles it. <see cref="SessionLifecycle"/> requests and ends sessions,
+/// <see cref="CoordinatorMessageHandler"/> handles messages, and <see cref="AppliedStateHandler"/> follows the replicated state.
+/// </remarks>
 internal sealed class MemberSession
 {
-    private readonly MemberSettings _settings;
     private readonly List<SessionOutput> _outputs = [];
     private readonly RenewalTracker _lease;
     private readonly CoordinatorChannel _channel;
@@ -18,13 +21,12 @@ internal sealed class MemberSession
     private readonly CandidacyReports _candidacy;
     private readonly SessionShutdown _shutdown;
     private readonly RenewalSender _renewals;
-
-    private ClusterState _state = ClusterState.Initial;
-    private bool _hasRejections;
+    private readonly SessionLifecycle _lifecycle;
+    private readonly AppliedStateHandler _appliedState;
+    private readonly CoordinatorMessageHandler _messages;
 
     public MemberSession(MemberSettings settings)
     {
-        _settings = settings;
         _lease = new RenewalTracker(settings);
         _channel = new CoordinatorChannel(settings, Output);
         _candidacy = new CandidacyReports(settings, _channel, _lease, Output);
@@ -33,11 +35,14 @@ internal sealed class MemberSession
         _requests = new PendingRequests(_channel);
         _shutdown = new SessionShutdown(_channel, _leaderships, _lease, Output);
         _renewals = new RenewalSender(settings, _channel, _lease, _candidacy.Positions, _shutdown);
-        Id = new SessionId(settings.Member, 1);
+        _lifecycle = new SessionLifecycle(settings, _channel, _lease, _renewals, _leaderships, _shutdown, Output);
+        _appliedState = new AppliedStateHandler(_lifecycle, _lease, _candidacy, _leaderships, _shutdown);
+        _messages = new CoordinatorMessageHandler(
+            _channel, _lifecycle, _appliedState, _lease, _renewals, _candidacy, _leaderships, _requests, _shutdown, Output);
     }
 
     /// <summary>The session that is open or being opened.</summary>
-    public SessionId Id { get; private set; }
+    public SessionId Id => _lifecycle.Id;
 
     /// <summary>Whether the coordinator has accepted this session on the current channel.</summary>
     public bool IsOpen => _channel.IsOpen;
@@ -86,8 +91,7 @@ internal sealed class MemberSession
     {
         if (_channel.Connected(member, channel))
         {
-            _renewals.IsConfirmed = false;
-            SendHello(now);
+            _lifecycle.BeginHandshake(now);
         }
     }
 
@@ -104,87 +108,19 @@ internal sealed class MemberSession
         }
 
         _channel.RecordContact(now);
-        switch (message)
-        {
-            case SessionMessage.Welcome welcome when welcome.Id == Id && _channel.IsHandshaking:
-                OnWelcome(welcome, now);
-                break;
-            case SessionMessage.Outdated outdated when outdated.LastIncarnation >= Id.Incarnation:
-                Id = Id with { Incarnation = outdated.LastIncarnation };
-                EndSession("the coordinator closed the session", now);
-                break;
-            case SessionMessage.Rejected rejection:
-                Output(new SessionOutput.Rejected(rejection.Reason));
-                _channel.Rejected(rejection.Reason, now);
-                break;
-            case SessionMessage.RegistrationRejected rejected:
-                _candidacy.Rejected(rejected.Name, rejected.Reason);
-                break;
-            case SessionMessage.Rejections rejections:
-                _hasRejections = !rejections.Items.IsEmpty;
-                Output(new SessionOutput.RejectionsChanged(rejections.Items));
-                break;
-            case SessionMessage.Confirmed confirmed when IsOpen:
-                OnConfirmed(confirmed.Number, now);
-                break;
-            case SessionMessage.Release release:
-                _leaderships.ReleaseRequested(release);
-                break;
-            case SessionMessage.Probe probe:
-                Output(new SessionOutput.Probe(probe.Member, probe.EndPoint));
-                break;
-            case SessionMessage.EvaluatePolicy evaluate:
-                Output(new SessionOutput.EvaluatePolicy(channel, evaluate));
-                break;
-            case SessionMessage.SteppedDown steppedDown:
-                Output(new SessionOutput.CoordinatorSteppedDown(_channel.Coordinator!, steppedDown.RaftTerm));
-                break;
-            case SessionMessage.Explained explained:
-                _requests.Explained(explained.Key);
-                Output(new SessionOutput.Explained(explained.Key, explained.Explanation));
-                break;
-            case SessionMessage.CommandResponse response when _requests.Complete(response.Result):
-                Output(new SessionOutput.CommandCompleted(response.Result));
-                break;
-        }
+        _messages.Handle(channel, message, now);
     }
 
     /// <summary>Handles newly applied state. The events are null if a snapshot replaced the state.</summary>
-    public void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events, TimeSpan now)
-    {
-        var isOtherHistory = _state.Origin is { } origin && origin != state.Origin;
-        _state = state;
-        _candidacy.Applied(state, isSnapshot: events is null);
-        if (isOtherHistory)
-        {
-            // This member's leaderships belong to a cluster that no longer exists.
-            EndSession("the cluster was reinitialized", now);
-        }
-        else if (state.Find(Id) is { Deposed: { } why })
-        {
-            EndSession($"deposed: {why}", now);
-        }
-        else if (events is null)
-        {
-            CompareWithState(now);
-        }
-        else
-        {
-            foreach (var change in events)
-            {
-                HandleEvent(change, now);
-            }
-        }
-
-        _shutdown.Continue();
-    }
+    public void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events, TimeSpan now) =>
+        _appliedState.Applied(state, events, now);
 
     /// <summary>Processes the deadlines that are due.</summary>
     public void Tick(TimeSpan now)
     {
         if (_lease.HasExpired(now))
         {
-            EndSession(SessionEndText.LeaseExpired, now);
+            _lifecycle.End(SessionEndText.LeaseExpired, now);
         }
 
         _channel.Tick(now);
@@ -230,7 +166,7 @@ internal sealed class MemberSession
     {
         if (_leaderships.Finished(election, term) && _channel.IsHandshaking)
         {
-            SendHello(now);
+            _lifecycle.SendHello(now);
         }
 
         if (_leaderships.Released(election, term))
@@ -252,13 +188,13 @@ internal sealed class MemberSession
     }
 
     /// <summary>Ends the session immediately, because the lease was found expired or the listener failed (rule 6).</summary>
-    public void Abandon(string reason, TimeSpan now) => EndSession(reason, now);
+    public void Abandon(string reason, TimeSpan now) => _lifecycle.End(reason, now);
 
     /// <summary>Ends the session immediately without requesting another, because the process is exiting.</summary>
     public void Close(string reason, TimeSpan now)
     {
         _shutdown.Begin();
-        EndSession(reason, now);
+        _lifecycle.End(reason, now);
     }
 
     /// <summary>Sends an operator command, and resends it after every reconnection until it completes or is canceled.</summary>
@@ -294,121 +230,4 @@ internal sealed class MemberSession
     }
 
     private void Output(SessionOutput output) => _outputs.Add(output);
-
-    private void SendHello(TimeSpan now)
-    {
-        _channel.BeginHandshake(now);
-        if (_leaderships.IsFinishing)
-        {
-            // A new session would close the previous one immediately, and a successor could be promoted while the services still run.
-            return;
-        }
-
-        if (_lease.Until is null && !_state.IsOpen(Id))
-        {
-            Id = Id with { Incarnation = Math.Max(Id.Incarnation, _state.LastIncarnationOf(_settings.Member) + 1) };
-        }
-
-        _channel.Send(_settings.CreateHello(Id, _state, _renewals.Unfit));
-    }
-
-    private void OnWelcome(SessionMessage.Welcome welcome, TimeSpan now)
-    {
-        _channel.Open(welcome);
-        if (_hasRejections)
-        {
-            _hasRejections = false;
-            Output(new SessionOutput.RejectionsChanged([]));
-        }
-
-        // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
-        _renewals.Renew(now);
-        _candidacy.SendAll(Id);
-        _leaderships.SendReleased();
-        _requests.SendAll();
-        _shutdown.Resume();
-    }
-
-    private void OnConfirmed(long number, TimeSpan now)
-    {
-        if (!_lease.Confirm(number))
-        {
-            return;
-        }
-
-        Output(new SessionOutput.ExtendLease(Id, _lease.Until!.Value));
-        foreach (var request in _lease.TakeConfirmedRequests())
-        {
-            Output(new SessionOutput.LeaseConfirmed(request));
-        }
-
-        _candidacy.Verify();
-        if (!_renewals.IsConfirmed)
-        {
-            // Rule 8: a member is eligible only after it acknowledges a confirmation, so renew immediately to do that.
-            _renewals.IsConfirmed = true;
-            CompareWithState(now);
-            _renewals.Renew(now);
-        }
-    }
-
-    private void HandleEvent(ClusterEvent change, TimeSpan now)
-    {
-        switch (change)
-        {
-            case ClusterEvent.SessionClosed closed when closed.Session.Id == Id:
-                EndSession($"closed: {closed.Reason}", now);
-                break;
-            case ClusterEvent.Promoted promoted when promoted.Leader == Id:
-                Begin(promoted.Election, promoted.Term, promoted.Cause, now);
-                break;
-            case ClusterEvent.Vacated vacated when vacated.Leader == Id:
-                _leaderships.Vacated(vacated.Election, vacated.Term, $"vacated: {VacancyText.Of(vacated.Cause)}");
-                break;
-        }
-    }
-
-    private void CompareWithState(TimeSpan now)
-    {
-        if (_lease.Until is not null
-            && !_state.IsOpen(Id)
-            && _state.LastIncarnationOf(Id.Member) >= Id.Incarnation)
-        {
-            EndSession("a snapshot shows that the session was closed", now);
-            return;
-        }
-
-        _leaderships.CompareWith(_state, Id);
-        foreach (var election in _state.Elections.Values.Where(election => election.Leader == Id))
-        {
-            Begin(election.Name, election.Term, election.Cause, now);
-        }
-    }
-
-    private void Begin(string election, long term, VacancyCause cause, TimeSpan now)
-    {
-        if (_lease.IsValid(now))
-        {
-            _leaderships.Begin(_state, election, term, cause, isStopping: _shutdown.HasBegun);
-        }
-    }
-
-    /// <summary>Ends the session and all its leaderships. The next session has a new incarnation.</summary>
-    private void EndSession(string reason, TimeSpan now)
-    {
-        var wasLeading = _leaderships.IsLeading;
-        _leaderships.EndAll(reason);
-        _lease.Reset();
-        Output(new SessionOutput.EndLease(Id, reason, wasLeading));
-        Id = Id with { Incarnation = Id.Incarnation + 1 };
-        if (_shutdown.HasBegun)
-        {
-            _shutdown.Finish();
-        }
-        else if (_channel.IsHandshaking || IsOpen)
-        {
-            _renewals.IsConfirmed = false;
-            SendHello(now);
-        }
-    }
 }

@@ -16,7 +16,13 @@ internal sealed class SessionShutdown(
 
     public bool HasBegun => _phase != Phase.None;
 
-    public void Begin() => _phase = HasBegun ? _phase : Phase.Releasing;
+    public void Begin()
+    {
+        if (!HasBegun)
+        {
+            _phase = Phase.Releasing;
+        }
+    }
 
     /// <summary>Takes the next step once the last leadership is released.</summary>
     public void Continue()
@@ -41,7 +47,11 @@ internal sealed class SessionShutdown(
     /// <summary>Continues on a new channel. The session is still open, so an earlier goodbye message was lost.</summary>
     public void Resume()
     {
-        _phase = _phase == Phase.SentGoodbye ? Phase.Releasing : _phase;
+        if (_phase == Phase.SentGoodbye)
+        {
+            _phase = Phase.Releasing;
+        }
+
         Continue();
     }
 
