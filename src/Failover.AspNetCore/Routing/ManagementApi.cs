@@ -20,8 +20,9 @@ internal sealed class ManagementApi
         Options = services.GetRequiredService<IOptions<FailoverHttpOptions>>().Value;
         FailoverHttpOptionsRules.Check(Options);
         Authorizer = new RequestAuthorizer(Options, ElectionNames);
-        Limits = new RateLimits(Options);
-        services.GetService<IHostApplicationLifetime>()?.ApplicationStopped.Register(Limits.Dispose);
+
+        // Not the application's clock: a test's fake one would never refill the buckets.
+        Limits = new RateLimits(Options, TimeProvider.System);
         Clock = services.GetService<TimeProvider>() ?? TimeProvider.System;
         Stopping = services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None;
         Logger = services.GetService<ILoggerFactory>()?.CreateLogger("Failover.AspNetCore") ?? NullLogger.Instance;

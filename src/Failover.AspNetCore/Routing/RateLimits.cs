@@ -1,4 +1,3 @@
-using System.Threading.RateLimiting;
 using Failover.AspNetCore.Access;
 using Failover.AspNetCore.Responses;
 using Failover.Shared;
@@ -10,16 +9,12 @@ namespace Failover.AspNetCore.Routing;
 /// Per-caller rate limits, so that a runaway script can neither evict the audit history nor starve other callers. Load balancer probes are
 /// cheap and are not counted.
 /// </summary>
-internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
+internal sealed class RateLimits(FailoverHttpOptions options, TimeProvider clock)
 {
-    private const int SecondsPerMinute = 60;
     private const int ElectionsPerCommand = 100;
 
-    /// <summary>The maximum queueing time. A script that sends requests sequentially is throttled instead of rejected.</summary>
-    private const int MaxQueueSeconds = 5;
-
-    private readonly PartitionedRateLimiter<Caller> _reads = Create(options.MaxReadsPerMinute);
-    private readonly PartitionedRateLimiter<Caller> _commands = Create(options.MaxCommandsPerMinute);
+    private readonly TokenBuckets _reads = new(options.MaxReadsPerMinute, clock);
+    private readonly TokenBuckets _commands = new(options.MaxCommandsPerMinute, clock);
 
     /// <summary>Counts a request. A request over the limit is queued, or rejected if the queue is full.</summary>
     /// <exception cref="ProblemException">The queue is full.</exception>
@@ -46,8 +41,8 @@ internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
         }
 
         var isCommand = level == AccessLevel.Operate;
-        using var permit = await (isCommand ? _commands : _reads).AcquireAsync(caller, permits, cancellationToken);
-        if (!permit.IsAcquired)
+        var buckets = isCommand ? _commands : _reads;
+        if (!await buckets.TryTakeAsync(caller.Key, permits, cancellationToken))
         {
             var max = isCommand
                 ? CountText.Of(options.MaxCommandsPerMinute, "command")
@@ -57,20 +52,4 @@ internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
                 $"you have sent more than {max} in a minute to this member; the request was not executed, so retry it shortly");
         }
     }
-
-    /// <inheritdoc/>
-    public void Dispose()
-    {
-        _reads.Dispose();
-        _commands.Dispose();
-    }
-
-    private static PartitionedRateLimiter<Caller> Create(int maxPerMinute) => PartitionedRateLimiter.Create<Caller, string>(caller =>
-        RateLimitPartition.GetTokenBucketLimiter(caller.Key, _ => new TokenBucketRateLimiterOptions
-        {
-            TokenLimit = maxPerMinute,
-            TokensPerPeriod = Math.Max(1, maxPerMinute / SecondsPerMinute),
-            QueueLimit = maxPerMinute / SecondsPerMinute * MaxQueueSeconds,
-            ReplenishmentPeriod = TimeSpan.FromSeconds(Math.Max(1.0, (double)SecondsPerMinute / maxPerMinute)),
-        }));
 }
