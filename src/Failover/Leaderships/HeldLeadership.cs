@@ -34,6 +34,13 @@ internal sealed class HeldLeadership : Leadership
         FlushTimeout = lease.SafetyMargin / 4;
     }
 
+    /// <inheritdoc cref="SessionLease.Extended"/>
+    public event Action? LeaseExtended
+    {
+        add => _lease.Extended += value;
+        remove => _lease.Extended -= value;
+    }
+
     /// <inheritdoc />
     public override string Election { get; }
 

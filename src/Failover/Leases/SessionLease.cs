@@ -31,6 +31,9 @@ internal sealed class SessionLease
         _state = Math.Max(0, until - _margin);
     }
 
+    /// <summary>Raised after each confirmed renewal, on the thread that confirmed it. A handler must not block or throw.</summary>
+    public event Action? Extended;
+
     /// <summary>The clock that the lease is measured with.</summary>
     public TimeProvider TimeProvider { get; }
 
@@ -89,6 +92,7 @@ internal sealed class SessionLease
             // The exchange fails if another thread has observed expiry in the meantime, so the lease cannot be revived.
             if (extended <= current || Interlocked.CompareExchange(ref _state, extended, current) == current)
             {
+                Extended?.Invoke();
                 return true;
             }
         }
