@@ -15,7 +15,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
     /// <summary>The hidden command, which is followed by the pipe's handle and the program's command line.</summary>
     public const string Command = "run-guardian";
 
-    /// <summary>The response at startup and to each request.</summary>
+    /// <summary>The response at startup, and to each request that needs one.</summary>
     public const string Alive = "alive";
 
     /// <summary>The response that carries the program's process id.</summary>
@@ -33,15 +33,17 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
     /// <summary>The only argument of a trial process.</summary>
     private const string Trial = "trial";
 
-    /// <summary>Waits are short because they do not count system sleep, which the lease clock does.</summary>
-    private const int MaxWaitMs = 100;
+    /// <summary>
+    /// Waits do not count system sleep, which the lease clock does. After a sleep, the wrapper normally reports the expiry sooner.
+    /// </summary>
+    private const int MaxWaitMs = 1000;
 
     /// <summary>How often to check for processes that finish after the program itself, because no event signals their exit.</summary>
     private const int PollMs = 5;
 
     private static readonly TimeProvider Clock = BootTimeProvider.Instance;
 
-    private volatile GuardianRequest _request = new(0, 0, default);
+    private volatile GuardianRequest _request = new(0, 0, default, NeedsResponse: false);
     private volatile ProgramExit? _exit;
     private volatile bool _isWrapperGone;
 
@@ -86,9 +88,11 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
     {
         Respond(Alive);
         InBackground(ReadRequests);
-        for (long run = 0; !_isWrapperGone;)
+        long run = 0;
+        while (!_isWrapperGone)
         {
-            if (_request is var request && request.Run == run)
+            var request = _request;
+            if (request.Run == run)
             {
                 changed.WaitOne();
                 continue;
@@ -106,9 +110,20 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         using var requests = new StreamReader(Console.OpenStandardInput());
         while (requests.ReadLine() is { } line)
         {
-            _request = GuardianRequest.Parse(line);
-            changed.Set();
-            Respond(Alive);
+            var previous = _request;
+            var request = GuardianRequest.Parse(line);
+            _request = request;
+
+            // Later deadlines need no wake-up, because the main thread reads them again before it acts.
+            if (request.Run != previous.Run || request.Deadlines.IsAnyEarlierThan(previous.Deadlines))
+            {
+                changed.Set();
+            }
+
+            if (request.NeedsResponse)
+            {
+                Respond(Alive);
+            }
         }
 
         _isWrapperGone = true;
@@ -125,11 +140,15 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
 
         try
         {
-            var (id, wait) = group.Start(term == GuardianRequest.TrialTerm ? [.. CommandLine, Trial] : command);
+            var isTrial = term == GuardianRequest.TrialTerm;
+            var (id, wait) = group.Start(isTrial ? [.. CommandLine, Trial] : command);
             Respond($"{Started} {id}");
-            foreach (var limitation in term == GuardianRequest.TrialTerm ? group.Examine(id) : [])
+            if (isTrial)
             {
-                Respond($"{Limited} {limitation}");
+                foreach (var limitation in group.Examine(id))
+                {
+                    Respond($"{Limited} {limitation}");
+                }
             }
 
             _exit = null;
@@ -158,7 +177,8 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         // A shell dies of SIGTERM immediately, but its children still get their grace period.
         while (!_isWrapperGone && ((isStopping && !group.IsEmpty) || _exit is null))
         {
-            var (now, (stopAt, killAt)) = (Clock.GetTimestamp(), _request.Deadlines);
+            var now = Clock.GetTimestamp();
+            var (stopAt, killAt) = _request.Deadlines;
             if (now >= killAt)
             {
                 return true;

@@ -16,23 +16,34 @@ internal sealed class GuardianProcess : IDisposable
     /// <summary>How long to wait for a dead guardian's last responses. Another process may have inherited its end of the pipe.</summary>
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>Bounds the requests that a frozen guardian leaves unread, so that they never fill the pipe.</summary>
+    private static readonly TimeSpan MaxCheckInterval = TimeSpan.FromSeconds(2);
+
     private readonly RunOptions _options;
     private readonly Timing _timing;
     private readonly ILogger _logger;
     private readonly Process _process;
+    private readonly TimeSpan _checkInterval;
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _drained = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile TaskCompletionSource<ProgramExit>? _exit;
     private volatile ProcessGroup? _group;
-    private volatile bool _isStopping;
+    private volatile TaskCompletionSource _stopping = new();
     private long _run;
     private long _term;
     private long _silentTicks;
+
+    /// <summary>Held while deadlines are computed and sent, so that older ones never overtake newer ones.</summary>
+    private readonly Lock _sendGate = new();
+
+    /// <summary>The source of the active run's deadlines, or null between runs. Guarded by <see cref="_sendGate"/>.</summary>
+    private Func<bool, Deadlines>? _findDeadlines;
 
     /// <summary>Starts a guardian. Call <see cref="PrepareAsync"/> next.</summary>
     public GuardianProcess(RunOptions options, Timing timing, string member, ILogger logger)
     {
         (_options, _timing, _logger) = (options, timing, logger);
+        _checkInterval = Min(timing.Lease / 4, MaxCheckInterval);
         var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
         try
         {
@@ -49,6 +60,8 @@ internal sealed class GuardianProcess : IDisposable
 
     /// <summary>Completes when the guardian's process has exited.</summary>
     public Task Exited { get; }
+
+    private bool IsStopping => _stopping.Task.IsCompleted;
 
     /// <summary>Waits for the guardian's startup and makes a trial run, which checks the environment and warms up the JIT.</summary>
     /// <exception cref="IOException">The guardian does not work.</exception>
@@ -73,36 +86,50 @@ internal sealed class GuardianProcess : IDisposable
 
     /// <summary>Runs the program, and returns when its whole group has ended. Only one run may be active.</summary>
     /// <param name="term">The term of the leadership.</param>
-    /// <param name="findDeadlines">Called periodically for the current deadlines, with whether the program is already stopping.</param>
+    /// <param name="findDeadlines">Returns the current deadlines, given whether the program is stopping. Calls never overlap.</param>
     /// <param name="changed">Causes an immediate call of <paramref name="findDeadlines"/>. It does not cancel the run.</param>
     public async Task<ProgramExit> RunAsync(long term, Func<bool, Deadlines> findDeadlines, CancellationToken changed)
     {
         var exit = _exit = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task ended = Task.WhenAny(exit.Task, Exited);
-        (_run, _term, _isStopping) = (_run + 1, term, false);
-
-        // No lease depends on a trial run, during which a busy machine may still be JIT-compiling the guardian.
-        var maxSilence = term == GuardianRequest.TrialTerm ? StartTimeout : _timing.Lease;
-        while (!ended.IsCompleted)
+        lock (_sendGate)
         {
-            var wake = changed.IsCancellationRequested ? CancellationToken.None : changed;
-            var deadlines = findDeadlines(_isStopping);
-            Send(new GuardianRequest(_run, term, deadlines));
+            _run++;
+            _term = term;
+            _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _findDeadlines = findDeadlines;
+        }
 
-            var now = Clock.GetTimestamp();
-            var delay = Deadlines.UpdateDelay(Clock.GetElapsedTime(now, deadlines.StopAt), _timing.RenewalInterval / 2);
-            var untilOverdue = Clock.GetElapsedTime(now, deadlines.KillAt) + (_timing.SafetyMargin / 4);
-
-            // Silence is the sum of the planned delays, so that a pause of this process is not blamed on the guardian.
-            if (untilOverdue <= TimeSpan.Zero || Interlocked.Add(ref _silentTicks, delay.Ticks) > maxSilence.Ticks)
+        try
+        {
+            await SuperviseAsync(Task.WhenAny(exit.Task, Exited), changed);
+        }
+        finally
+        {
+            lock (_sendGate)
             {
-                break;
+                _findDeadlines = null;
             }
-
-            await Task.WhenAny(ended, Task.Delay(untilOverdue < delay ? untilOverdue : delay, Clock, wake));
         }
 
         return exit.Task.IsCompleted ? await exit.Task : await KillAsync();
+    }
+
+    /// <summary>Sends the active run's current deadlines, on the calling thread. Call it after each renewal of the lease.</summary>
+    public void UpdateDeadlines()
+    {
+        // A guardian that has missed a check may be frozen, and a write to its full pipe would block.
+        if (Interlocked.Read(ref _silentTicks) > _checkInterval.Ticks)
+        {
+            return;
+        }
+
+        lock (_sendGate)
+        {
+            if (_findDeadlines is not null)
+            {
+                Send(new GuardianRequest(_run, _term, _findDeadlines(IsStopping), NeedsResponse: false));
+            }
+        }
     }
 
     /// <summary>Sends a signal to the program. Returns false if it is not running.</summary>
@@ -110,6 +137,39 @@ internal sealed class GuardianProcess : IDisposable
 
     /// <summary>Closes the guardian's input, which makes it kill any remaining processes and exit.</summary>
     public void Dispose() => _process.StandardInput.BaseStream.Dispose();
+
+    private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
+
+    /// <summary>Checks the guardian periodically. Returns when the run has ended, or the guardian is silent or overdue.</summary>
+    private async Task SuperviseAsync(Task ended, CancellationToken changed)
+    {
+        // No lease depends on a trial run, during which a busy machine may still be JIT-compiling the guardian.
+        var maxSilence = _term == GuardianRequest.TrialTerm ? StartTimeout : _timing.Lease;
+        while (!ended.IsCompleted)
+        {
+            // Each of these makes the deadlines earlier, once. They are read before the deadlines, so that no change is missed.
+            var wake = changed.IsCancellationRequested ? CancellationToken.None : changed;
+            var stoppingOrEnded = IsStopping ? ended : _stopping.Task;
+
+            TimeSpan delay;
+            lock (_sendGate)
+            {
+                var deadlines = _findDeadlines!(IsStopping);
+                var untilOverdue = Clock.GetElapsedTime(Clock.GetTimestamp(), deadlines.KillAt) + (_timing.SafetyMargin / 4);
+                delay = Min(untilOverdue, _checkInterval);
+
+                // Silence is the sum of the planned delays, so that a pause of this process is not blamed on the guardian.
+                var silentTicks = Interlocked.Add(ref _silentTicks, Math.Max(0, delay.Ticks));
+                Send(new GuardianRequest(_run, _term, deadlines, NeedsResponse: true));
+                if (untilOverdue <= TimeSpan.Zero || silentTicks > maxSilence.Ticks)
+                {
+                    return;
+                }
+            }
+
+            await Task.WhenAny(ended, stoppingOrEnded, Task.Delay(delay, Clock, wake));
+        }
+    }
 
     private async Task<ProgramExit> KillAsync()
     {
@@ -156,11 +216,11 @@ internal sealed class GuardianProcess : IDisposable
                     _logger.EnvironmentLimited($"{first} {rest}");
                     break;
                 case [Guardian.Stopping]:
-                    _isStopping = true;
+                    _stopping.TrySetResult();
                     break;
                 case [Guardian.Exited, var code, var description]:
                     _group!.Track(0);
-                    _exit!.TrySetResult(new(int.Parse(code, CultureInfo.InvariantCulture), description) { WasStopped = _isStopping });
+                    _exit!.TrySetResult(new(int.Parse(code, CultureInfo.InvariantCulture), description) { WasStopped = IsStopping });
                     break;
             }
         }

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Failover.Cli.Running;
 
 /// <summary>The wrapper's message to its guardian. A new run number starts the program; a repeated one moves its deadlines.</summary>
-internal sealed record GuardianRequest(long Run, long Term, Deadlines Deadlines)
+internal sealed record GuardianRequest(long Run, long Term, Deadlines Deadlines, bool NeedsResponse)
 {
     /// <summary>The term of a trial run, in which the guardian starts and kills an idle process instead of the program.</summary>
     public const long TrialTerm = 0;
@@ -11,8 +11,11 @@ internal sealed record GuardianRequest(long Run, long Term, Deadlines Deadlines)
     public static GuardianRequest Parse(string line)
     {
         var numbers = Array.ConvertAll(line.Split(' '), word => long.Parse(word, CultureInfo.InvariantCulture));
-        return new GuardianRequest(numbers[0], numbers[1], new Deadlines(numbers[2], numbers[3]));
+
+        // A wrapper of an earlier release starts this guardian if the executable was replaced. It expects a response to every request.
+        var needsResponse = numbers is not [_, _, _, _, 0];
+        return new GuardianRequest(numbers[0], numbers[1], new Deadlines(numbers[2], numbers[3]), needsResponse);
     }
 
-    public string ToLine() => $"{Run} {Term} {Deadlines.StopAt} {Deadlines.KillAt}";
+    public string ToLine() => $"{Run} {Term} {Deadlines.StopAt} {Deadlines.KillAt} {(NeedsResponse ? 1 : 0)}";
 }

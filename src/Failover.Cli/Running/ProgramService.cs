@@ -21,8 +21,7 @@ internal sealed class ProgramService(
         while (true)
         {
             _graceEnd = null;
-            var guardian = await guardians.GetAsync(lost);
-            var exit = await guardian.RunAsync(leadership.Term, isStopping => FindDeadlines(held, isStopping), lost);
+            var exit = await RunProgramAsync(held, lost);
 
             // SIGTERM may arrive before the token is cancelled: from the guardian, or from a service manager that signals everything.
             if (!held.MayBegin || host.ApplicationStopping.IsCancellationRequested)
@@ -39,6 +38,20 @@ internal sealed class ProgramService(
 
             // A renewal came too late for the guardian, which is not the program's failure.
             logger.ProgramRestarting(leadership.Election, leadership.Term);
+        }
+    }
+
+    private async Task<ProgramExit> RunProgramAsync(HeldLeadership leadership, CancellationToken lost)
+    {
+        var guardian = await guardians.GetAsync(lost);
+        leadership.LeaseExtended += guardian.UpdateDeadlines;
+        try
+        {
+            return await guardian.RunAsync(leadership.Term, isStopping => FindDeadlines(leadership, isStopping), lost);
+        }
+        finally
+        {
+            leadership.LeaseExtended -= guardian.UpdateDeadlines;
         }
     }
 

@@ -124,7 +124,16 @@ internal sealed partial class UnixSession(int guardian, Func<IEnumerable<int>> l
     private bool IsLastResort(int group) => group == _lastResort?.Group && GetSid(group) < 0;
 
     /// <summary>Whether a known group still exists. A leader in another session shows that its id has been reused.</summary>
-    private bool Exists(int group) => UnixSignals.Send(-group, 0) && GetSid(group) is var session && (session < 0 || session == guardian);
+    private bool Exists(int group)
+    {
+        if (!UnixSignals.Send(-group, 0))
+        {
+            return false;
+        }
+
+        var session = GetSid(group);
+        return session < 0 || session == guardian;
+    }
 
     private static IEnumerable<int> ListProcesses()
     {
@@ -142,13 +151,16 @@ internal sealed partial class UnixSession(int guardian, Func<IEnumerable<int>> l
     /// <summary>Whether a process is gone or a zombie. Zombies stay indefinitely in a container without an init process.</summary>
     private static bool HasEnded(int id)
     {
+        if (!OperatingSystem.IsLinux())
+        {
+            return false;
+        }
+
         try
         {
             // A process is also shown as a zombie if only its main thread has exited.
-            return OperatingSystem.IsLinux()
-                && File.ReadAllText($"/proc/{id}/status") is var status
-                && status.Contains("\nState:\tZ", StringComparison.Ordinal)
-                && status.Contains("\nThreads:\t1\n", StringComparison.Ordinal);
+            var status = File.ReadAllText($"/proc/{id}/status");
+            return status.Contains("\nState:\tZ", StringComparison.Ordinal) && status.Contains("\nThreads:\t1\n", StringComparison.Ordinal);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -14,18 +14,76 @@ public sealed class GuardianTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(3_000, 125)]
-    [InlineData(124, 62)]
-    [InlineData(10, 5)]
-    [InlineData(1, 2)]
-    [InlineData(-1, 125)]
-    public void Deadlines_are_sent_more_often_shortly_before_the_stop(int untilStopMs, int expectedMs) => Assert.Equal(
-        TimeSpan.FromMilliseconds(expectedMs), Deadlines.UpdateDelay(TimeSpan.FromMilliseconds(untilStopMs), TimeSpan.FromMilliseconds(125)));
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_request_keeps_its_values_on_the_way_to_the_guardian(bool needsResponse)
+    {
+        var request = new GuardianRequest(Run: 1, Term: 2, new Deadlines(StopAt: 3, KillAt: 0), needsResponse);
+
+        Assert.Equal(request, GuardianRequest.Parse(request.ToLine()));
+    }
+
+    [Fact]
+    public void Every_request_from_the_wrapper_of_an_earlier_release_needs_a_response() =>
+        Assert.True(GuardianRequest.Parse("1 2 3 0").NeedsResponse);
 
     [Fact]
     public async Task A_stop_that_the_guardian_began_is_distinguished_from_an_exit_of_the_program()
     {
         using var log = new LogRecorder();
+        using var guardian = await StartAsync(log);
+
+        // The stop is due once the program runs. The wrapper then learns of it, and ends the grace period.
+        var stopped = await guardian.RunAsync(
+            1, isStopping => isStopping ? new(0, Now()) : log.Of(6000).Any() ? Never with { StopAt = 0 } : Never, Cancelled).SoonAsync();
+        var running = guardian.RunAsync(2, _ => Never, Cancelled);
+        await KillProgramAsync(log, term: 2);
+
+        Assert.True(stopped.WasStopped);
+        Assert.False((await running.SoonAsync()).WasStopped);
+    }
+
+    [Fact]
+    public async Task An_update_reaches_the_guardian_without_the_periodic_check()
+    {
+        using var log = new LogRecorder();
+        using var guardian = await StartAsync(log);
+        var isUpdating = new AsyncLocal<bool>();
+
+        // Only the update contains a stop, so the periodic checks cannot end this run.
+        var running = guardian.RunAsync(1, isStopping => isStopping || isUpdating.Value ? new(0, Now()) : Never, Cancelled);
+        await log.WaitForAsync(6000, "term 1");
+        isUpdating.Value = true;
+        guardian.UpdateDeadlines();
+
+        Assert.Equal("did not stop in time, and was killed", (await running.SoonAsync()).Description);
+    }
+
+    [Fact]
+    public async Task An_update_between_runs_sends_nothing()
+    {
+        using var log = new LogRecorder();
+        using var guardian = await StartAsync(log);
+        var calls = 0;
+        var running = guardian.RunAsync(
+            1,
+            _ =>
+            {
+                calls++;
+                return Never;
+            },
+            Cancelled);
+        await KillProgramAsync(log, term: 1);
+        await running.SoonAsync();
+        var callsDuringRun = calls;
+
+        guardian.UpdateDeadlines();
+
+        Assert.Equal(callsDuringRun, calls);
+    }
+
+    private static async Task<GuardianProcess> StartAsync(LogRecorder log)
+    {
         var options = new RunOptions
         {
             Election = "jobs",
@@ -33,20 +91,17 @@ public sealed class GuardianTests
             Grace = TimeSpan.Zero,
             GuardianCommand = [.. ToolProcess.Cli, Guardian.Command],
         };
-        using var guardian = new GuardianProcess(
+        var guardian = new GuardianProcess(
             options, Timing.Default with { Lease = TimeSpan.FromMinutes(1), SafetyMargin = TimeSpan.FromMinutes(1) }, "n1", log);
         await guardian.PrepareAsync(Cancelled);
+        return guardian;
+    }
 
-        // The stop is due once the program runs. The wrapper then learns of it, and ends the grace period.
-        var stopped = await guardian.RunAsync(
-            1, isStopping => isStopping ? new(0, Now()) : log.Of(6000).Any() ? Never with { StopAt = 0 } : Never, Cancelled).SoonAsync();
-        var running = guardian.RunAsync(2, _ => Never, Cancelled);
-        var started = await log.WaitForAsync(6000, "term 2");
+    private static async Task KillProgramAsync(LogRecorder log, long term)
+    {
+        var started = await log.WaitForAsync(6000, $"term {term}");
         using var program = Process.GetProcessById(int.Parse(started.Split(' ')[^4], CultureInfo.InvariantCulture));
         program.Kill();
-
-        Assert.True(stopped.WasStopped);
-        Assert.False((await running.SoonAsync()).WasStopped);
     }
 
     private static long Now() => BootTimeProvider.Instance.GetTimestamp();
