@@ -1,3 +1,4 @@
+using Failover;
 using Failover.Operations;
 using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -23,13 +24,18 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         3,
         failover =>
         {
-            failover.AddPromotionPolicy<CarefulPolicy>(Policy).AddElection(Election, election => election.Promotion.Policy = Policy);
+            AddPolicy(failover, Policy);
+            failover.AddElection(Election, election => election.Promotion.Policy = Policy);
 
             var watch = new CrashWatch();
             failover.Services.AddSingleton(watch);
             failover.Services.AddLogging(logging => logging.AddProvider(watch).AddFilter<CrashWatch>(null, LogLevel.Debug));
         },
         options => options.LeaseDuration = _lease);
+
+    /// <summary>Registers the policy to test under a name.</summary>
+    internal Action<IFailoverBuilder, string> AddPolicy { get; init; } =
+        (failover, name) => failover.AddPromotionPolicy<CarefulPolicy>(name);
 
     [Fact]
     public async Task Rule_1_The_first_leader_needs_no_approval()
@@ -130,7 +136,10 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
             .ToList();
         await _cluster.WaitUntilAsync(() => watches.TrueForAll(watch => watch.Watches(name)), () => $"not all members watch {name}");
         await _cluster.CrashAsync(name);
-        watches.ForEach(watch => watch.Forget(name));
+        foreach (var watch in watches)
+        {
+            watch.Forget(name);
+        }
     }
 
     private async Task<string> ExpectPromotionAsync()
