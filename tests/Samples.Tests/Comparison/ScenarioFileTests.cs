@@ -1,3 +1,4 @@
+using Comparison.Columns;
 using Comparison.Faults;
 using Comparison.Scripting;
 
@@ -18,6 +19,18 @@ public sealed class ScenarioFileTests
 
         Assert.Equal(Enum.GetValues<FaultKind>().Order(), script.Scenarios.Select(scenario => scenario.Fault).Distinct().Order());
         Assert.Contains(script.Scenarios, scenario => scenario.Night);
+    }
+
+    [Fact]
+    public void The_file_that_comes_with_the_sample_has_a_freeze_that_a_delay_replaces_falsely()
+    {
+        var script = ScenarioReader.Read(Path.Combine(AppContext.BaseDirectory, "scenarios.json"));
+        var promotedAfter = script.Year.DelaySeconds + Column.LeaseSeconds;
+
+        Assert.Contains(script.Scenarios, scenario =>
+            scenario is { Fault: FaultKind.HangLeader, PerYear: > 0 }
+            && scenario.Duration.TotalSeconds > promotedAfter
+            && scenario.Duration.TotalSeconds < script.Year.FalseWithinSeconds);
     }
 
     [Fact]
