@@ -77,20 +77,8 @@ internal sealed record CommandLine
                 "--help" or "-h" or "-?" => parsed with { WantsHelp = true },
                 "--three" => parsed with { Three = true },
                 "--end-with-input" => parsed with { EndWithInput = true },
-                "--script" => parsed with
-                {
-                    Script =
-                        i + 1 < arguments.Count && !arguments[i + 1].StartsWith("--", StringComparison.Ordinal)
-                            ? arguments[++i]
-                            : Path.Combine(AppContext.BaseDirectory, "scenarios.json"),
-                },
-                "--phones" => parsed with
-                {
-                    Phones =
-                        i + 1 < arguments.Count && !arguments[i + 1].StartsWith("--", StringComparison.Ordinal)
-                            ? (int)Number(option, arguments[++i], 0, 65535)
-                            : PhonePort,
-                },
+                "--script" => parsed with { Script = HasValue() ? Next() : Path.Combine(AppContext.BaseDirectory, "scenarios.json") },
+                "--phones" => parsed with { Phones = HasValue() ? (int)Number(option, Next(), 0, 65535) : PhonePort },
                 "--phone-host" => parsed with { PhoneHost = Next() },
                 "--delay" => parsed with { DelaySeconds = Number(option, Next(), 1, 600) },
                 "--port" => parsed with { Port = (int)Number(option, Next(), 0, 65535) },
@@ -101,6 +89,8 @@ internal sealed record CommandLine
                 "--only" => parsed with { Only = [.. parsed.Only, Next()] },
                 _ => throw new FormatException($"Unknown option '{option}'."),
             };
+
+            bool HasValue() => i + 1 < arguments.Count && !arguments[i + 1].StartsWith("--", StringComparison.Ordinal);
 
             string Next() => ++i < arguments.Count ? arguments[i] : throw new FormatException($"{option} needs a value.");
         }

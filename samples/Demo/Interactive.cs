@@ -16,8 +16,14 @@ internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
         narrator.Say($"Dashboard: {string.Join("  ", cluster.Names.Select(name => $"{cluster.Address(name)}/failover/"))}");
         narrator.Say("k: kill the leader    h: freeze it    s: stop it gracefully    c: kill the coordinator");
         narrator.Say("1-3: kill or restart that member    t: tasks    q: quit");
-        while (Console.ReadKey(intercept: true).KeyChar is var key and not 'q')
+        while (true)
         {
+            var key = Console.ReadKey(intercept: true).KeyChar;
+            if (key == 'q')
+            {
+                return;
+            }
+
             try
             {
                 await DoAsync(key, faults, feed);

@@ -248,7 +248,11 @@ public sealed class DispatchCluster : IAsyncDisposable
 
         await Store.DisposeAsync();
         Records.Dispose();
-        _ports.ForEach(port => port.Dispose());
+        foreach (var port in _ports)
+        {
+            port.Dispose();
+        }
+
         foreach (var client in _clients.Values)
         {
             client.Dispose();

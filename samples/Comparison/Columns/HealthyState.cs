@@ -21,11 +21,18 @@ internal sealed record HealthyState(string Leader, long Term, string Coordinator
         }
 
         var sessions = responses.Count(response => response.GetProperty("hasSession").GetBoolean());
-        var states = responses.Select(Of).ToArray();
-        return sessions < members ? $"{sessions} of {members} members have joined"
-            : states.Contains(null) ? "no leader has been elected yet"
-            : states.Distinct().Count() > 1 ? "the members do not agree on the leader and the coordinator yet"
-            : "";
+        if (sessions < members)
+        {
+            return $"{sessions} of {members} members have joined";
+        }
+
+        var states = responses.Select(Of).Distinct().ToArray();
+        if (states.Contains(null))
+        {
+            return "no leader has been elected yet";
+        }
+
+        return states.Length > 1 ? "the members do not agree on the leader and the coordinator yet" : "";
     }
 
     private static HealthyState? Of(JsonElement response) =>

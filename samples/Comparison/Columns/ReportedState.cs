@@ -53,7 +53,11 @@ internal sealed class ReportedState(int members, EventLog log)
     {
         var state = HealthyState.Of(responses, members);
         Problem = HealthyState.DescribeProblem(responses, members);
-        _healthy = state is null ? null : state == _healthy?.State ? _healthy : new Healthy(state, now);
+        if (state != _healthy?.State)
+        {
+            _healthy = state is null ? null : new Healthy(state, now);
+        }
+
         if (responses is not [var status, ..])
         {
             return;

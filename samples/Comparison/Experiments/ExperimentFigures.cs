@@ -24,10 +24,7 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     /// <summary>The number of tasks that waited longer than a second, or null if the machine was too busy to measure it.</summary>
     public int? Waited { get; init; }
 
-    /// <summary>The number of new terms.</summary>
-    public int Promotions { get; init; }
-
-    /// <summary>How many of them replaced a leader that was not stopped gracefully.</summary>
+    /// <summary>How many promotions replaced a leader that was not stopped gracefully.</summary>
     public int Replacements { get; init; }
 
     /// <summary>How many of those replaced a leader that returned soon afterwards.</summary>
@@ -60,7 +57,6 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
             WithoutLeaderSeconds = seconds,
             IsVacant = isVacant,
             Waited = IsBusy(experiment, column) ? null : CountWaited(column.Work.Since(experiment.Began), experiment.Next),
-            Promotions = own.Count(vacancy => vacancy.IsPromotion),
             Replacements = replacements,
             FalsePromotions = own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)),
             LateWrites = lateWrites,

@@ -17,10 +17,19 @@ internal sealed record Verdict(bool? IsRight, string Text)
     /// <param name="now">The current time, in nanoseconds.</param>
     public static Verdict Of(FaultKind fault, Vacancy vacancy, long now)
     {
+        if (fault == FaultKind.KillLeader)
+        {
+            return Judge(vacancy.ByAnother, "it had crashed");
+        }
+
         var backAfter = vacancy.ByAnother ? vacancy.BackAfterSeconds : vacancy.Seconds;
-        return fault == FaultKind.KillLeader ? Judge(vacancy.ByAnother, "it had crashed")
-            : backAfter <= Limit ? Judge(!vacancy.ByAnother, $"back within {Limit} s")
-            : now - vacancy.Began > Limit * 1e9 ? Judge(vacancy.ByAnother, $"away for over {Limit} s")
+        if (backAfter <= Limit)
+        {
+            return Judge(!vacancy.ByAnother, $"back within {Limit} s");
+        }
+
+        return now - vacancy.Began > Limit * 1e9
+            ? Judge(vacancy.ByAnother, $"away for over {Limit} s")
             : new Verdict(IsRight: null, $"Right if it is away for {Limit} s");
     }
 

@@ -45,18 +45,8 @@ internal sealed class FaultInjector(Column column)
                 FaultKind.HangCoordinator => HangAsync(target, FreezeCoordinatorAsync, duration, cancellationToken),
                 FaultKind.LoseMajority => LoseMajorityAsync(target, duration, cancellationToken),
                 FaultKind.CutLeader => CutAsync(target, duration, cancellationToken),
-                FaultKind.LossyLinks => ShapeAsync(
-                    target,
-                    new LinkShape(TimeSpan.Zero, Loss),
-                    $"loses {Loss:P0} of its packets",
-                    duration,
-                    cancellationToken),
-                FaultKind.SlowLinks => ShapeAsync(
-                    target,
-                    new LinkShape(Delay, 0),
-                    $"has {Delay.TotalMilliseconds} ms of added latency",
-                    duration,
-                    cancellationToken),
+                FaultKind.LossyLinks => ShapeAsync(target, new LinkShape(TimeSpan.Zero, Loss), duration, cancellationToken),
+                FaultKind.SlowLinks => ShapeAsync(target, new LinkShape(Delay, 0), duration, cancellationToken),
                 FaultKind.FlapLeader => FlapAsync(target, duration, cancellationToken),
                 FaultKind.OverloadLeader => OverloadAsync(target, duration, cancellationToken),
                 FaultKind.StopLeader => StopAsync(target, duration, cancellationToken),
@@ -127,10 +117,12 @@ internal sealed class FaultInjector(Column column)
         column.Log.Add($"{target} was reconnected");
     }
 
-    private async Task ShapeAsync(string target, LinkShape shape, string what, TimeSpan duration, CancellationToken cancellationToken)
+    private async Task ShapeAsync(string target, LinkShape shape, TimeSpan duration, CancellationToken cancellationToken)
     {
-        column.Log.Add($"{target} {what}");
-        column.Note(target, shape.Loss > 0 ? "lossy" : "slow");
+        var isLossy = shape.Loss > 0;
+        column.Log.Add(
+            isLossy ? $"{target} loses {Loss:P0} of its packets" : $"{target} has {Delay.TotalMilliseconds} ms of added latency");
+        column.Note(target, isLossy ? "lossy" : "slow");
         foreach (var link in LinksOf(target))
         {
             link.Shape = shape;
@@ -192,11 +184,7 @@ internal sealed class FaultInjector(Column column)
     private async Task RestartAllAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         column.Log.Add("All members were killed");
-        foreach (var name in Cluster.Names)
-        {
-            Kill(name);
-        }
-
+        Kill(Cluster.Names);
         await DelayAsync(duration, cancellationToken);
     }
 
@@ -205,7 +193,7 @@ internal sealed class FaultInjector(Column column)
     {
         string[] others = [.. Cluster.Names.Where(name => name != leader)];
         column.Log.Add($"{string.Join(" and ", others)} were killed");
-        Array.ForEach(others, Kill);
+        Kill(others);
         await Task.WhenAll(others.Select(name => Cluster.Member(name).Exited).Append(DelayAsync(duration, cancellationToken)));
         Restart(others[0]);
 
@@ -223,10 +211,13 @@ internal sealed class FaultInjector(Column column)
         column.Log.Add($"{name} was restarted");
     }
 
-    private void Kill(string name)
+    private void Kill(params IEnumerable<string> names)
     {
-        column.Note(name, "down");
-        Cluster.Member(name).Send(ProcessSignal.Kill);
+        foreach (var name in names)
+        {
+            column.Note(name, "down");
+            Cluster.Member(name).Send(ProcessSignal.Kill);
+        }
     }
 
     /// <summary>Restores all links and resumes or restarts all members. Safe to call at any time.</summary>

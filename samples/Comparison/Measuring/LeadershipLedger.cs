@@ -191,12 +191,10 @@ internal sealed class LeadershipLedger
 
     private void AddSpans(Leadership leadership, long? next, List<LeaderSpan> spans)
     {
-        long? end = null;
-        foreach (var limit in new[] { leadership.Ended, next, _exits.TryGetValue(leadership.Instance, out var exitedAt) ? exitedAt : null })
-        {
-            end = end is null || limit < end ? limit ?? end : end;
-        }
+        long? exited = _exits.TryGetValue(leadership.Instance, out var exitedAt) ? exitedAt : null;
 
+        // Min ignores nulls, and returns null if all are.
+        var end = new[] { leadership.Ended, next, exited }.Min();
         var began = leadership.Began;
         foreach (var (from, to) in leadership.Freezes.Where(freeze => end is null || freeze.From < end))
         {

@@ -21,9 +21,6 @@ internal sealed record Vacancy
 
     public double Seconds => (Until - Began) / 1e9;
 
-    /// <summary>Whether a new term started, with any leader.</summary>
-    public bool IsPromotion => After is not null && After.Term != Before.Term;
-
     /// <summary>Whether another member took over.</summary>
     public bool ByAnother => After is not null && After.Instance.Member != Before.Instance.Member;
 

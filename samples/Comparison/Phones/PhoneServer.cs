@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using System.Text.Json;
 using Comparison.Columns;
 using Comparison.Serving;
 using TaskDispatch.Records;
@@ -15,11 +14,6 @@ namespace Comparison.Phones;
 internal static class PhoneServer
 {
     private const int MaxBodyBytes = 1_024;
-
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>The number of unchanged polls after which the state is resent, so that a disconnected phone is detected.</summary>
-    private const int PollsPerKeepAlive = 20;
 
     public static WebApplication Build(Stage stage, Classroom classroom, int port)
     {
@@ -127,28 +121,7 @@ internal static class PhoneServer
             return;
         }
 
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        context.Response.ContentType = "text/event-stream";
-        context.Response.Headers.CacheControl = "no-store";
-        using var timer = new PeriodicTimer(PollInterval);
-        try
-        {
-            var (last, unchanged) = ("", 0);
-            do
-            {
-                var state = JsonSerializer.Serialize(Describe(stage, classroom, phone), JsonSerializerOptions.Web);
-                if (state != last || ++unchanged > PollsPerKeepAlive)
-                {
-                    (last, unchanged) = (state, 0);
-                    await context.Response.WriteAsync($"data: {state}\n\n", end.Token);
-                    await context.Response.Body.FlushAsync(end.Token);
-                }
-            }
-            while (await timer.WaitForNextTickAsync(end.Token));
-        }
-        catch (OperationCanceledException) when (end.IsCancellationRequested)
-        {
-        }
+        await EventStream.SendAsync(context, () => Describe(stage, classroom, phone), stopping);
     }
 
     private static object Describe(Stage stage, Classroom classroom, string phone) => new

@@ -11,7 +11,7 @@ internal sealed record Tally(int Approve, int Reject, int Wait, int Voters)
     public int Needed => (Voters / 2) + 1;
 
     /// <summary>Whether a majority approves or rejects, or null if there is no majority.</summary>
-    public bool? Decision => Approve >= Needed ? true : Reject >= Needed ? false : null;
+    public bool? Decision => Math.Max(Approve, Reject) >= Needed ? Approve > Reject : null;
 
     /// <summary>Whether all phones have voted without reaching a majority, so that the teacher has to decide.</summary>
     public bool IsTie => Approve > 0 && Approve == Reject && Approve + Reject == Voters;

@@ -41,13 +41,15 @@ internal static class ReplayText
     {
         var member = step.Member;
         const string Candidate = "becomes a candidate, which is a member that wants to be the coordinator.";
-        return step.Number("Attempt") > 1
-            ? new("Retry", $"{member} tries again", $"There is still no coordinator, so {member} is a candidate again in a new round.")
-            : step["Trigger"] == "Timeout"
+        if (step.Number("Attempt") > 1)
+        {
+            return new(
+                "Retry", $"{member} tries again", $"There is still no coordinator, so {member} is a candidate again in a new round.");
+        }
+
+        return step["Trigger"] == "Timeout"
             ? new(
-                "Detection",
-                $"The timer of {member} expires",
-                $"No heartbeat has arrived for {step["SilenceMs"]} ms. {member} {Candidate}")
+                "Detection", $"The timer of {member} expires", $"No heartbeat has arrived for {step["SilenceMs"]} ms. {member} {Candidate}")
             : new("Detection", $"{member} becomes a candidate", $"{member} knows of no coordinator, and it is its turn. It {Candidate}");
     }
 

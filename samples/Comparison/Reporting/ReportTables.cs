@@ -19,9 +19,7 @@ internal static class ReportTables
                 Text(mode.LeaderChanges),
                 Text(mode.FalsePromotions),
                 Text(mode.OperatorActions),
-                mode.ReactionSeconds.Count == 0
-                    ? ""
-                    : string.Join(", ", mode.ReactionSeconds.Select(reaction => $"{Words.Number(reaction)} s")),
+                string.Join(", ", mode.ReactionSeconds.Select(reaction => $"{Words.Number(reaction)} s")),
                 Text(mode.TasksDone),
                 Text(mode.TasksDelayed),
                 Text(mode.TasksLost),

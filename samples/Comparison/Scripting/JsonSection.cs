@@ -25,9 +25,7 @@ internal sealed class JsonSection
             return defaultValue ?? throw Missing(key);
         }
 
-        return value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number) && number >= min && number <= max
-            ? number
-            : throw Wrong(key, value, FormattableString.Invariant($"must be a number from {min} to {max}."));
+        return InRange(value, min, max) ?? throw Wrong(key, value, FormattableString.Invariant($"must be a number from {min} to {max}."));
     }
 
     public bool Flag(string key) => Find(key) is { } value && value.ValueKind switch
@@ -69,23 +67,23 @@ internal sealed class JsonSection
 
     public IReadOnlyList<double> Numbers(string key, double min, double max) =>
     [
-        .. List(key)
-            .Select(item =>
-                item.ValueKind == JsonValueKind.Number && item.TryGetDouble(out var number) && number >= min && number <= max
-            ? number
-            : throw Wrong(key, item, FormattableString.Invariant($"must be numbers from {min} to {max}."))),
+        .. List(key).Select(item =>
+            InRange(item, min, max) ?? throw Wrong(key, item, FormattableString.Invariant($"must be numbers from {min} to {max}."))),
     ];
 
     /// <summary>Rejects keys that were never read, which are probably misspelled.</summary>
     public void Finish()
     {
-        foreach (var property in _element.EnumerateObject().Where(property => !_known.Contains(property.Name)))
+        if (_element.EnumerateObject().Select(property => property.Name).FirstOrDefault(key => !_known.Contains(key)) is { } unknown)
         {
             throw new ScenarioException(
-                $"{_location}: {property.Name}: unknown key; " +
+                $"{_location}: {unknown}: unknown key; " +
                 $"expected one of {string.Join(", ", _known.Where(key => key != "//").Order(StringComparer.Ordinal))}.");
         }
     }
+
+    private static double? InRange(JsonElement value, double min, double max) =>
+        value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number) && number >= min && number <= max ? number : null;
 
     private JsonElement? Find(string key)
     {

@@ -53,7 +53,12 @@ internal sealed class ScriptedComparison(
             console.WriteLine(Path.GetFullPath(path));
         }
 
-        return report.Violations.Any() ? 1 : report.NotMeasured.Count > 0 ? 2 : 0;
+        if (report.Violations.Any())
+        {
+            return 1;
+        }
+
+        return report.NotMeasured.Count > 0 ? 2 : 0;
     }
 
     /// <summary>Measures a scenario. If its clusters fail to start or stop, the report notes that and the run continues.</summary>

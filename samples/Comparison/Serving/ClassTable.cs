@@ -79,8 +79,12 @@ internal static class ClassTable
     private static string Note(bool isShown, string text, string style) => isShown ? $"<small class=\"{style}\">{text}</small>" : "";
 
     /// <summary>Always in seconds, so that any two figures can be compared at a glance.</summary>
-    private static string Seconds(double value) =>
-        value.ToString(value >= 10 ? "F0" : value is > 0 and < 0.1 ? "0.0#" : "0.#", CultureInfo.InvariantCulture) + " s";
+    private static string Seconds(double value) => value switch
+    {
+        >= 10 => FormattableString.Invariant($"{value:F0} s"),
+        > 0 and < 0.1 => FormattableString.Invariant($"{value:0.0#} s"),
+        _ => FormattableString.Invariant($"{value:0.#} s"),
+    };
 
     private static string Count(long count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 }

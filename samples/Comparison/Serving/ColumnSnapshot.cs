@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Comparison.Columns;
-using Comparison.Experiments;
 using Comparison.Modes;
 using Comparison.Phones;
 using Comparison.Replaying;
@@ -26,15 +25,7 @@ internal sealed record ColumnSnapshot
     /// <summary>The duration of the current vacancy, or 0 if there is a leader.</summary>
     public required double VacantSeconds { get; init; }
 
-    public required double WithoutLeaderSeconds { get; init; }
-
-    public required int Promotions { get; init; }
-
-    public required int FalsePromotions { get; init; }
-
     public required long Done { get; init; }
-
-    public required long Waiting { get; init; }
 
     public required long Lost { get; init; }
 
@@ -105,9 +96,9 @@ internal sealed record ColumnSnapshot
 
         // During a surprise, the ledger is shown as it was before the fault, and only what the members report is added.
         var shownUntil = secret?.Began ?? long.MaxValue;
-        var vacancies = column.Ledger.Vacancies(column.CountedFrom, now).Where(vacancy => vacancy.Began < shownUntil).ToArray();
         var last = column.Ledger.Spans().LastOrDefault(span => span.Began < shownUntil);
-        var vacantSince = secret is null ? last?.Ended : isCovered ? null : column.State.VacantSince;
+        var reportedVacantSince = isCovered ? null : column.State.VacantSince;
+        var vacantSince = secret is null ? last?.Ended : reportedVacantSince;
         var vacantSeconds = Math.Max(0, now - (vacantSince ?? now)) / 1e9;
         var leader = vacantSince is null && !isCovered ? last?.Instance.Member : null;
         var live = Plot(now, PlotSeconds);
@@ -120,11 +111,7 @@ internal sealed record ColumnSnapshot
             Leader = leader,
             Term = last?.Term ?? 0,
             VacantSeconds = vacantSeconds,
-            WithoutLeaderSeconds = vacancies.Sum(vacancy => vacancy.Seconds),
-            Promotions = vacancies.Count(vacancy => vacancy.IsPromotion),
-            FalsePromotions = vacancies.Count(vacancy => vacancy.IsFalse(ExperimentFigures.FalseWithinSeconds)),
             Done = column.Done,
-            Waiting = counted is null ? 0 : counted.Counts.Queued + counted.Counts.Assigned,
             Lost = counted?.Lost ?? 0,
             RecordedTwice = counted?.Counts.RecordedTwice ?? 0,
             RecordedByReplaced = column.LateWrites.Accepted,
@@ -149,14 +136,20 @@ internal sealed record ColumnSnapshot
 
         MemberSnapshot Describe(string member) => new(member, StateOf(member), member == leader, member == column.State.Coordinator);
 
-        string StateOf(string member) =>
-            secret is null ? column.Note(member) ?? "running"
-            : leader is null && member == last?.Instance.Member ? "unresponsive"
-            : "running";
+        string StateOf(string member)
+        {
+            if (secret is null)
+            {
+                return column.Note(member) ?? "running";
+            }
 
-        Timeline Plot(long end, int seconds) =>
-            isCovered ? Timeline.Empty
-            : secret is null ? Timeline.Of(column, classroom, end, seconds)
-            : Timeline.Of(column, classroom, end, seconds).AsReported(secret, vacantSeconds, end);
+            return leader is null && member == last?.Instance.Member ? "unresponsive" : "running";
+        }
+
+        Timeline Plot(long end, int seconds)
+        {
+            var timeline = isCovered ? Timeline.Empty : Timeline.Of(column, classroom, end, seconds);
+            return secret is null ? timeline : timeline.AsReported(secret, vacantSeconds, end);
+        }
     }
 }

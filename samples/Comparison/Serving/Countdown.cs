@@ -10,15 +10,19 @@ namespace Comparison.Serving;
 internal sealed record Countdown(string Member, double Seconds, double Duration)
 {
     /// <summary>Returns null if the lease is being renewed or has ended, or if its holder has shut down.</summary>
-    public static Countdown? Of(Column column, long now) =>
-        column.Ledger.Leases() is [.., { Instance.Member: var member } lease]
-        && now < lease.Ended
-        && column.Note(member) switch
+    public static Countdown? Of(Column column, long now)
+    {
+        if (column.Ledger.Leases() is not [.., var lease] || now >= lease.Ended)
+        {
+            return null;
+        }
+
+        var isExpiring = column.Note(lease.Instance.Member) switch
         {
             "frozen" or "partitioned" => true,
             "stopping" => false,
             _ => now - lease.Renewed > Lease.Overdue,
-        }
-            ? new Countdown(member, (lease.Expires - now) / 1e9, Column.LeaseSeconds)
-            : null;
+        };
+        return isExpiring ? new Countdown(lease.Instance.Member, (lease.Expires - now) / 1e9, Column.LeaseSeconds) : null;
+    }
 }

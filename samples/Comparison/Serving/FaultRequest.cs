@@ -13,12 +13,23 @@ internal sealed record FaultRequest(double? Seconds = null, IReadOnlyDictionary<
     /// <summary>Returns a validation error, or null.</summary>
     /// <param name="fault">The fault that was clicked on.</param>
     /// <param name="modes">The clusters' keys.</param>
-    public string? Problem(FaultInfo fault, IEnumerable<string> modes) =>
-        Seconds is { } seconds && !(seconds is >= 1 and <= MaxSeconds) ? $"seconds: must be from 1 to {MaxSeconds}."
-        : Predictions?.Keys.FirstOrDefault(key => !modes.Contains(key)) is { } unknown
-            ? $"predictions: unknown cluster '{unknown}'; expected one of {string.Join(", ", modes)}."
-        : Predictions?.Values.Any(value => !(value is >= 0 and <= MaxSeconds)) == true
-            ? $"predictions: must be from 0 to {MaxSeconds} seconds."
-        : IsSecret && !Surprise.CanBe(fault) ? $"isSecret: {fault.Key} cannot be a surprise."
-        : null;
+    public string? Problem(FaultInfo fault, IEnumerable<string> modes)
+    {
+        if (Seconds is not (null or (>= 1 and <= MaxSeconds)))
+        {
+            return $"seconds: must be from 1 to {MaxSeconds}.";
+        }
+
+        if (Predictions?.Keys.FirstOrDefault(key => !modes.Contains(key)) is { } unknown)
+        {
+            return $"predictions: unknown cluster '{unknown}'; expected one of {string.Join(", ", modes)}.";
+        }
+
+        if (Predictions?.Values.Any(value => value is not (>= 0 and <= MaxSeconds)) == true)
+        {
+            return $"predictions: must be from 0 to {MaxSeconds} seconds.";
+        }
+
+        return IsSecret && !Surprise.CanBe(fault) ? $"isSecret: {fault.Key} cannot be a surprise." : null;
+    }
 }

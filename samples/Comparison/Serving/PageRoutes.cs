@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Comparison.Faults;
 using Comparison.Phones;
 using TaskDispatch.Records;
@@ -8,8 +7,7 @@ namespace Comparison.Serving;
 /// <summary>The endpoints of the projector's page.</summary>
 internal static class PageRoutes
 {
-    private static readonly TimeSpan Frame = TimeSpan.FromMilliseconds(250);
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
+    private const string ClickReason = "clicked on the comparison's page";
 
     public static void MapPage(this WebApplication app, Stage stage)
     {
@@ -19,36 +17,14 @@ internal static class PageRoutes
         app.MapPageFile("/replay.css", "replay.css", "text/css; charset=utf-8");
         app.MapScripts(
             "page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence", "replay", "cluster");
-        app.MapGet("/faults", () => FaultCatalog.All.Append(Surprise.Info).Select(fault => new
-        {
-            fault.Key,
-            fault.Title,
-            fault.Label,
-            fault.Variant,
-            fault.IsAboutRaft,
-            fault.Asks,
-            fault.Setup,
-            fault.Watch,
-            fault.Seconds,
-            fault.IsInLesson,
-            fault.HasChoice,
-        }));
+        app.MapGet("/faults", () => FaultCatalog.All.Append(Surprise.Info));
         app.MapGet("/phones.svg", () => stage is { Classroom: { } classroom, PhoneAddress: { } address }
             ? Results.Text(QrCode.Draw(address, classroom.Code), "image/svg+xml")
             : Results.NotFound());
-        app.MapGet("/events", context => StreamAsync(context, stage, app.Lifetime.ApplicationStopping));
+        app.MapGet("/events", context =>
+            EventStream.SendAsync(context, () => Snapshot.Of(stage, BootClock.NowNanoseconds), app.Lifetime.ApplicationStopping));
         app.MapPost("/faults/{key}", (string key, FaultRequest call) =>
-            Find(key) is not { } fault ? Results.NotFound()
-            : call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem
-                ? Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest)
-            : stage.Inject(
-                fault == Surprise.Info ? Surprise.Draw(Random.Shared) : fault,
-                fault == Surprise.Info || call.IsSecret,
-                TimeSpan.FromSeconds(call.Seconds ?? fault.Seconds),
-                call.Predictions ?? new Dictionary<string, double>())
-                is { } error
-                ? Results.Problem(error, statusCode: StatusCodes.Status409Conflict)
-            : Results.Accepted());
+            Find(key) is { } fault ? Inject(stage, fault, call) : Results.NotFound());
         app.MapPost("/questions/{key}", (string key, FaultRequest call) =>
         {
             if (Find(key) is not { } fault)
@@ -71,39 +47,31 @@ internal static class PageRoutes
         {
             app.MapPost($"/columns/{{mode}}/{action}", async (string mode, DecisionRequest body, CancellationToken cancellationToken) =>
                 stage.Columns.FirstOrDefault(column => column.Mode.Key == mode) is { } column
-                    ? Results.Json(
-                        await column.DecideAsync(
-                            action, body.Request, body.Revision, "clicked on the comparison's page", cancellationToken),
-                        Json)
+                    ? Results.Json(await column.DecideAsync(action, body.Request, body.Revision, ClickReason, cancellationToken))
                     : Results.NotFound());
         }
 
         app.MapPost("/columns/{mode}/promote/{member}", async (string mode, string member, CancellationToken cancellationToken) =>
             stage.Columns.FirstOrDefault(column => column.Mode.Key == mode) is { } column && column.Cluster.Names.Contains(member)
-                ? Results.Json(await column.PromoteAsync(member, cancellationToken), Json)
+                ? Results.Json(await column.PromoteAsync(member, cancellationToken))
                 : Results.NotFound());
     }
 
     private static FaultInfo? Find(string key) => FaultCatalog.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key);
 
-    private static async Task StreamAsync(HttpContext context, Stage stage, CancellationToken stopping)
+    private static IResult Inject(Stage stage, FaultInfo fault, FaultRequest call)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        context.Response.ContentType = "text/event-stream";
-        context.Response.Headers.CacheControl = "no-store";
-        using var timer = new PeriodicTimer(Frame);
-        try
+        if (call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem)
         {
-            do
-            {
-                var snapshot = Snapshot.Of(stage, BootClock.NowNanoseconds);
-                await context.Response.WriteAsync($"data: {JsonSerializer.Serialize(snapshot, Json)}\n\n", end.Token);
-                await context.Response.Body.FlushAsync(end.Token);
-            }
-            while (await timer.WaitForNextTickAsync(end.Token));
+            return Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest);
         }
-        catch (OperationCanceledException) when (end.IsCancellationRequested)
-        {
-        }
+
+        var isSurprise = fault == Surprise.Info;
+        var error = stage.Inject(
+            isSurprise ? Surprise.Draw(Random.Shared) : fault,
+            isSurprise || call.IsSecret,
+            TimeSpan.FromSeconds(call.Seconds ?? fault.Seconds),
+            call.Predictions ?? new Dictionary<string, double>());
+        return error is null ? Results.Accepted() : Results.Problem(error, statusCode: StatusCodes.Status409Conflict);
     }
 }

@@ -50,7 +50,8 @@ internal sealed class Pump(Socket from, Socket to, Link link)
         {
             await foreach (var (bytes, due) in _chunks.Reader.ReadAllAsync(cancellationToken))
             {
-                if (due - Environment.TickCount64 is > 0 and var wait)
+                var wait = due - Environment.TickCount64;
+                if (wait > 0)
                 {
                     await Task.Delay(TimeSpan.FromMilliseconds(wait), TimeProvider.System, cancellationToken);
                 }

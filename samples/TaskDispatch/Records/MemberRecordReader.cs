@@ -32,8 +32,9 @@ public static class MemberRecordReader
         // Ignore bytes after the last line feed. That line is still being written, or its process was killed.
         var complete = bytes.AsSpan(0, bytes.AsSpan().LastIndexOf((byte)'\n') + 1);
         var lines = new List<RecordLine>();
-        while (complete.IndexOf((byte)'\n') is >= 0 and var length)
+        while (!complete.IsEmpty)
         {
+            var length = complete.IndexOf((byte)'\n');
             lines.Add(Parse(complete[..length], path, from));
             complete = complete[(length + 1)..];
             from += length + 1;
