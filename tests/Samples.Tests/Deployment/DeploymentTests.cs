@@ -154,6 +154,7 @@ public sealed class DeploymentTests
         Deployments.AssertCluster([.. Names.Select(member =>
             Deployments.OptionsOf(new Dictionary<string, string>(settings) { ["Failover__Member"] = member }))]);
 
+        Requires.Linux("systemd");
         Assert.SkipUnless(File.Exists("/usr/bin/systemd-analyze"), "systemd-analyze is not installed.");
         using var folder = new TempDirectory();
         // The program and its settings are not on this machine, and systemd looks for them.

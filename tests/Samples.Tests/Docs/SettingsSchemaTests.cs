@@ -9,7 +9,7 @@ namespace Samples.Tests.Docs;
 /// <summary>What editors know of the settings is what the library takes.</summary>
 public sealed partial class SettingsSchemaTests
 {
-    private static readonly string SchemaFile = Path.Combine(Repository.Root, "src/Failover/Editors/failover.schema.json");
+    private static readonly string SchemaFile = Path.Combine(Repository.Root, "src", "Failover", "Editors", "failover.schema.json");
 
     /// <summary>Descriptions may lag behind the documentation: they are made again with the next change of the options.</summary>
     [Fact]

@@ -37,6 +37,7 @@ public sealed class NightlyJobTests : IDisposable
     [InlineData("2027-03-27T20:00Z", "2027-03-27", "2027-03-28", "2027-03-29")]
     public async Task It_runs_once_a_night_when_the_clocks_change(string start, params string[] nights)
     {
+        RequireTimeZone();
         _clock.SetUtcNow(DateTimeOffset.Parse(start, System.Globalization.CultureInfo.InvariantCulture));
         var end = _clock.GetUtcNow().AddHours(32);
         for (var term = 1; _clock.GetUtcNow() < end; term++)
@@ -59,6 +60,7 @@ public sealed class NightlyJobTests : IDisposable
     [Fact]
     public async Task The_next_leader_does_what_failed_half_way()
     {
+        RequireTimeZone();
         _clock.SetUtcNow(new DateTimeOffset(2026, 12, 1, 4, 0, 0, TimeSpan.Zero));
         _database.HalfWay = () => throw new InvalidOperationException("The process fails.");
         await Assert.ThrowsAsync<SqliteException>(() => Elect(1).RunAsync(CreateJob()));
@@ -78,6 +80,7 @@ public sealed class NightlyJobTests : IDisposable
     [Fact]
     public async Task A_leader_that_was_replaced_does_nothing()
     {
+        RequireTimeZone();
         _clock.SetUtcNow(new DateTimeOffset(2026, 12, 1, 4, 0, 0, TimeSpan.Zero));
         var second = Elect(2);
         var running = second.RunAsync(CreateJob());
@@ -95,6 +98,10 @@ public sealed class NightlyJobTests : IDisposable
         _patience.Dispose();
         _folder.Dispose();
     }
+
+    private static void RequireTimeZone() => Assert.SkipUnless(
+        TimeZoneInfo.TryFindSystemTimeZoneById("Europe/Berlin", out _),
+        "Requires IANA time zone names, which Windows lacks with InvariantGlobalization.");
 
     private static FakeElection Elect(int term)
     {
