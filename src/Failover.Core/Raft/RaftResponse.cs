@@ -8,9 +8,19 @@ namespace Failover.Raft;
 internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0)
 {
     /// <summary>The meaning of this response to a vote request.</summary>
-    public VoteResult VoteResult => Verdict != RaftVerdict.No ? VoteResult.Granted
-        : LastIndex is > 0 and <= (long)VoteResult.NoResponse ? (VoteResult)LastIndex
-        : VoteResult.Denied;
+    public VoteResult VoteResult
+    {
+        get
+        {
+            if (Verdict != RaftVerdict.No)
+            {
+                return VoteResult.Granted;
+            }
+
+            var hasKnownReason = LastIndex is > 0 and <= (long)VoteResult.NoResponse;
+            return hasKnownReason ? (VoteResult)LastIndex : VoteResult.Denied;
+        }
+    }
 
     public static RaftResponse ToVote(long raftTerm, VoteResult result) =>
         result == VoteResult.Granted ? new(raftTerm, RaftVerdict.Yes) : new(raftTerm, RaftVerdict.No, (long)result);

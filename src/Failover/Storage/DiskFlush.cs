@@ -31,8 +31,11 @@ internal static partial class DiskFlush
 #pragma warning disable RS0030 // On Windows it reports failures.
             RandomAccess.FlushToDisk(file);
 #pragma warning restore RS0030
+            return;
         }
-        else if (Sync(file) is not 0 and var error && !IsUnsupported(error))
+
+        var error = Sync(file);
+        if (error != 0 && !IsUnsupported(error))
         {
             throw Failure(path, error);
         }
@@ -62,7 +65,8 @@ internal static partial class DiskFlush
     /// </summary>
     public static void Directory(string path)
     {
-        if (SyncDirectory(path) is not 0 and var error)
+        var error = SyncDirectory(path);
+        if (error != 0)
         {
             throw Failure(path, error);
         }
@@ -74,9 +78,13 @@ internal static partial class DiskFlush
     /// </summary>
     public static void Name(string path)
     {
-        if (Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))) is { } parent
-            && SyncDirectory(parent) is not (0 or NotPermitted or AccessDenied or ReadOnlyFileSystem) and var error
-            && !IsUnsupported(error))
+        if (Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))) is not { } parent)
+        {
+            return;
+        }
+
+        var error = SyncDirectory(parent);
+        if (error is not (0 or NotPermitted or AccessDenied or ReadOnlyFileSystem) && !IsUnsupported(error))
         {
             throw Failure(parent, error);
         }
@@ -105,9 +113,13 @@ internal static partial class DiskFlush
     /// <returns>0, or the error number.</returns>
     private static int Sync(SafeFileHandle file)
     {
-        if (OperatingSystem.IsMacOS() && Call(() => Control(file, FullSyncCommand)) is var error && !IsUnsupported(error))
+        if (OperatingSystem.IsMacOS())
         {
-            return error;
+            var error = Call(() => Control(file, FullSyncCommand));
+            if (!IsUnsupported(error))
+            {
+                return error;
+            }
         }
 
         return Call(() => Fsync(file));

@@ -54,9 +54,16 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     public void OnLogFlushed() => Volatile.Write(ref _logFlushedAt, timeProvider.GetTimestamp());
 
     /// <summary>Whether a write is pending, or the log was flushed within the period. Thread-safe.</summary>
-    public bool WasBusyWithin(TimeSpan period) =>
-        Volatile.Read(ref _pending) > 0
-        || (Volatile.Read(ref _logFlushedAt) is not 0 and var at && timeProvider.GetElapsedTime(at) < period);
+    public bool WasBusyWithin(TimeSpan period)
+    {
+        if (Volatile.Read(ref _pending) > 0)
+        {
+            return true;
+        }
+
+        var flushedAt = Volatile.Read(ref _logFlushedAt);
+        return flushedAt != 0 && timeProvider.GetElapsedTime(flushedAt) < period;
+    }
 
     /// <summary>
     /// Logs a warning if no pending write has completed since the last check. Call this every second, never concurrently.

@@ -91,9 +91,13 @@ internal static partial class DurableFile
     private static string Extended(string path)
     {
         var full = Path.GetFullPath(path);
-        return full.StartsWith(@"\\?\", StringComparison.Ordinal) ? full
-            : full.StartsWith(@"\\", StringComparison.Ordinal) ? $@"\\?\UNC\{full[2..]}"
-            : $@"\\?\{full}";
+        if (full.StartsWith(@"\\?\", StringComparison.Ordinal))
+        {
+            return full;
+        }
+
+        var isNetworkPath = full.StartsWith(@"\\", StringComparison.Ordinal);
+        return isNetworkPath ? $@"\\?\UNC\{full[2..]}" : $@"\\?\{full}";
     }
 
     private static SafeFileHandle Create(string path)

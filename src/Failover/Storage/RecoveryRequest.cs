@@ -26,9 +26,18 @@ internal sealed partial record RecoveryRequest(string Reason)
         {
             var option = Option().Match(line);
             var value = option.Groups["value"].Value;
-            request = !option.Success ? request with { Reason = $"{request.Reason} {line.Trim()}".Trim() }
-                : option.Groups["force"].Success ? request with { IsForced = ParseForce(value) }
-                : request with { MinimumTerm = ParseTerm(value) };
+            if (!option.Success)
+            {
+                request = request with { Reason = $"{request.Reason} {line.Trim()}".Trim() };
+            }
+            else if (option.Groups["force"].Success)
+            {
+                request = request with { IsForced = ParseForce(value) };
+            }
+            else
+            {
+                request = request with { MinimumTerm = ParseTerm(value) };
+            }
         }
 
         return request;

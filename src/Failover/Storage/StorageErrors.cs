@@ -18,9 +18,15 @@ internal static class StorageErrors
     private const int NoSystemError = unchecked((int)0x80131620);
 
     /// <summary>Whether the file could not be opened because another process has it open.</summary>
-    public static bool IsInUse(IOException error) => OperatingSystem.IsWindows()
-        ? error.HResult is SharingViolation or LockViolation
-        : error.HResult == (OperatingSystem.IsLinux() ? LinuxWouldBlock : BsdWouldBlock);
+    public static bool IsInUse(IOException error)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return error.HResult is SharingViolation or LockViolation;
+        }
+
+        return error.HResult == (OperatingSystem.IsLinux() ? LinuxWouldBlock : BsdWouldBlock);
+    }
 
     /// <summary>
     /// Whether this is an operating system error, such as a missing permission, a full or failing disk, or a read-only volume. A missing or

@@ -70,7 +70,8 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         Lock();
         var voters = CheckedFile.Read(_files.Voters, ConsensusJson.Default.VoterList)
             ?? throw Damaged(_files.Voters, "The voter set does not match its checksum.");
-        if (FilesOf(voters.Generation).Record is var record && !File.Exists(record))
+        var record = FilesOf(voters.Generation).Record;
+        if (!File.Exists(record))
         {
             throw Damaged(record, "The record of this member is missing, although it is a voter.");
         }
@@ -162,11 +163,16 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// Returns what <see cref="RecordRemoval"/> has stored, or null. A damaged record counts as missing, because the member can find its
     /// removal again through its log or its peers.
     /// </summary>
-    public (LogPosition Position, ReadOnlyMemory<byte> State)? FindRemoval(long generation) =>
-        FilesOf(generation).Removed is var file && File.Exists(file)
-        && SnapshotFormat.TryDecode(DurableFile.Read(file), out var position, out var state)
-            ? (position, state)
-            : null;
+    public (LogPosition Position, ReadOnlyMemory<byte> State)? FindRemoval(long generation)
+    {
+        var file = FilesOf(generation).Removed;
+        if (!File.Exists(file) || !SnapshotFormat.TryDecode(DurableFile.Read(file), out var position, out var state))
+        {
+            return null;
+        }
+
+        return (position, state);
+    }
 
     public void Dispose() => _lock?.Dispose();
 

@@ -6,7 +6,14 @@ internal sealed class WriteClock(TimeProvider time)
     private long _since;
 
     /// <summary>When the pending write began, on a private clock; null if there is none.</summary>
-    public TimeSpan? Since => Volatile.Read(ref _since) is not 0 and var since ? time.GetElapsedTime(0, since) : null;
+    public TimeSpan? Since
+    {
+        get
+        {
+            var since = Volatile.Read(ref _since);
+            return since == 0 ? null : time.GetElapsedTime(0, since);
+        }
+    }
 
     public async ValueTask TrackAsync(Func<ValueTask> write)
     {

@@ -45,9 +45,19 @@ internal sealed class VoteResponder(RaftNode node, ElectionTimer timer, TimeProv
     }
 
     /// <summary>DotNext gives no reason, so this repeats its checks.</summary>
-    private VoteResult WhyDenied(RaftMember candidate, RaftRequest.Vote vote) =>
-        node.Log.RaftTerm > vote.RaftTerm ? VoteResult.StaleTerm
-        : !vote.IsPreVote && !node.Log.MayVoteFor(candidate.Id) ? VoteResult.AlreadyVoted
-        : vote.LastTerm < node.Log.LastEntryTerm || vote.LastIndex < node.Log.LastEntryIndex ? VoteResult.LogBehind
-        : VoteResult.CoordinatorAlive;
+    private VoteResult WhyDenied(RaftMember candidate, RaftRequest.Vote vote)
+    {
+        if (node.Log.RaftTerm > vote.RaftTerm)
+        {
+            return VoteResult.StaleTerm;
+        }
+
+        if (!vote.IsPreVote && !node.Log.MayVoteFor(candidate.Id))
+        {
+            return VoteResult.AlreadyVoted;
+        }
+
+        var isBehind = vote.LastTerm < node.Log.LastEntryTerm || vote.LastIndex < node.Log.LastEntryIndex;
+        return isBehind ? VoteResult.LogBehind : VoteResult.CoordinatorAlive;
+    }
 }

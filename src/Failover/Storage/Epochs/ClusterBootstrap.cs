@@ -24,9 +24,18 @@ internal sealed class ClusterBootstrap(DataDirectory directory, bool waitsForPee
         _isNew ? [.. directory.Record.Members.Where(member => member != directory.Record.Member && !_new.Contains(member))] : [];
 
     /// <summary>The bootstrap state that this member reports to its peers.</summary>
-    public BootstrapReport Own => directory.Record.History is { } history
-        ? new(IsShared(history) ? BootstrapState.Complete : BootstrapState.InProgress, history.Id, history.Index)
-        : new(_isNew ? BootstrapState.New : BootstrapState.Complete);
+    public BootstrapReport Own
+    {
+        get
+        {
+            if (directory.Record.History is not { } history)
+            {
+                return new(_isNew ? BootstrapState.New : BootstrapState.Complete);
+            }
+
+            return new(IsShared(history) ? BootstrapState.Complete : BootstrapState.InProgress, history.Id, history.Index);
+        }
+    }
 
     /// <summary>
     /// Whether this member may coordinate: it knows whether there is a bootstrap history, and has all of it. An earlier campaign could win

@@ -109,9 +109,12 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
                 _acknowledged[member] = _isOutdated ? default : epochs.Receiver;
             }
 
-            return _isOutdated ? EpochVerdict.Outdated
-                : Accepts(_directory, member, epochs.Bootstrap) ? EpochVerdict.Accepted
-                : EpochVerdict.Undecided;
+            if (_isOutdated)
+            {
+                return EpochVerdict.Outdated;
+            }
+
+            return Accepts(_directory, member, epochs.Bootstrap) ? EpochVerdict.Accepted : EpochVerdict.Undecided;
         }
     }
 
