@@ -101,7 +101,9 @@ public sealed class ElectionTraceTests
         {
             if (from == "m1" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.Yes } vote && vote.RaftTerm > term && ++votes == 1)
             {
-                second.Log.Node.HandleAsync("m1", new RaftRequest.Append(term, 2, term, 2, [])).GetAwaiter().GetResult();
+                // The entry changes the log that the vote was granted for.
+                SentEntry[] late = [new(term, EntryEnvelope.Seal(term, "late"u8))];
+                second.Log.Node.HandleAsync("m1", new RaftRequest.Append(term, 2, term, 2, late)).GetAwaiter().GetResult();
             }
         };
 

@@ -5,27 +5,43 @@ namespace Failover.Raft;
 /// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
 internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
 {
-    private const string Superseded = "Superseded";
-
     /// <summary>
     /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
     /// </summary>
     private static readonly TimeSpan MaxRivalWait = TimeSpan.FromSeconds(1);
 
     private volatile Campaign? _campaign;
-    private volatile Ballot? _won;
-    private volatile bool _hasLed;
 
     /// <summary>Raised when a campaign has ended, because the next one may now be due sooner.</summary>
     public event Action? Ended;
 
+    /// <summary>Why a victory cannot be used. The names appear in event 4069.</summary>
+    private enum DiscardReason
+    {
+        /// <summary>A late message restarted DotNext's timer before this member had become a candidate.</summary>
+        LateMessage,
+
+        /// <summary>DotNext's short timer expired before it had counted the votes.</summary>
+        CountTimedOut,
+
+        /// <summary>This member has since voted for another, or learned of a later Raft term.</summary>
+        Superseded,
+    }
+
     public CampaignTurn Turn { get; } = new();
 
-    /// <summary>The campaign that this member has won, and in which it may lead.</summary>
-    public Ballot? Won => _won;
+    /// <summary>Called for each vote that DotNext counts. Tests use it to make the count miss DotNext's timer.</summary>
+    public Action<Ballot>? Counting { get; set; }
 
-    /// <summary>Records that DotNext has made this member the leader.</summary>
-    public void OnLeading() => _hasLed = true;
+    /// <summary>Records that DotNext has made this member the leader. A victory is used only once.</summary>
+    public void OnLeading() => node.Log.Victory = null;
+
+    /// <summary>Returns a voter's vote when DotNext counts it. The votes are valid only for the Raft term and log that won them.</summary>
+    public bool CountVote(Ballot ballot)
+    {
+        Counting?.Invoke(ballot);
+        return node.Log.Victory == ballot;
+    }
 
     /// <summary>Waits for this member's turn, then collects votes. False sends DotNext back to its timer.</summary>
     /// <remarks>
@@ -34,18 +50,21 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
     /// </remarks>
     public async Task<bool> ElectAsync(Ballot ballot, CancellationToken token)
     {
-        var isRepeated = false;
-        if (!_hasLed && _won is { } won)
+        if (node.Log.Victory is { } won)
         {
-            var reason = WhyDiscarded(won, ballot);
-            node.Trace.OnVictoryDiscarded(won.RaftTerm, reason);
-            isRepeated = reason != Superseded;
-        }
+            // DotNext has not made this member the leader. A vote is final within its Raft term, so the votes can be counted again.
+            var reason = WhyNotCounted(won, ballot);
+            if (reason != DiscardReason.Superseded && won.HasSameLogAs(ballot) && node.MayCampaign && !node.HasFailed)
+            {
+                return true;
+            }
 
-        _won = null;
-        if (isRepeated)
-        {
-            return await RunAsync(ballot, TimeSpan.Zero, needsPreVote: false, token).ConfigureAwait(false);
+            node.Log.Victory = null;
+            node.Trace.OnVictoryDiscarded(won.RaftTerm, reason.ToString());
+            if (reason != DiscardReason.Superseded)
+            {
+                return await RunAsync(ballot, TimeSpan.Zero, needsPreVote: false, token).ConfigureAwait(false);
+            }
         }
 
         while (await Turn.WaitAsync(token).ConfigureAwait(false) && IsCurrent(ballot))
@@ -66,23 +85,27 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
     /// <summary>Whether this member may vote for a candidate. If its own campaign has priority, it yields once that has failed.</summary>
     public async ValueTask<bool> YieldsToAsync(string candidate, RaftRequest.Vote vote)
     {
-        if (_campaign is not var (own, outcome) || !own.HasPriorityOver(vote, candidate, voters.Self))
+        if (_campaign is not { } own || !own.Ballot.HasPriorityOver(vote, candidate, voters.Self))
         {
             return true;
         }
 
+        var outcome = own.Outcome;
         await ((Task)outcome).WaitAsync(MaxRivalWait, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return outcome.IsCompleted && !await outcome.ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// DotNext discards a victory if a late message restarted its timer during the campaign, or if its short timer expired before it had
-    /// counted the votes. A member that has voted for another since, or follows a new leader, has won nothing.
-    /// </summary>
-    private string WhyDiscarded(Ballot won, Ballot next) =>
-        won.RaftTerm == next.RaftTerm ? "LateMessage"
-        : won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(voters.Self)) ? "CountTimedOut"
-        : Superseded;
+    private DiscardReason WhyNotCounted(Ballot won, Ballot next)
+    {
+        if (won.RaftTerm == next.RaftTerm)
+        {
+            return DiscardReason.LateMessage;
+        }
+
+        // The majority included this member's own vote, which it casts only when DotNext makes it a candidate.
+        var isStillCandidate = won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(voters.Self));
+        return isStillCandidate ? DiscardReason.CountTimedOut : DiscardReason.Superseded;
+    }
 
     private bool IsCurrent(Ballot ballot) => ballot.RaftTerm == node.Log.RaftTerm + 1 && ballot.LastIndex == node.Log.LastEntryIndex;
 
@@ -110,7 +133,7 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
                 return false;
             }
 
-            (_won, _hasLed) = (ballot, false);
+            node.Log.Victory = ballot;
             outcome.SetResult(true);
             return true;
         }

@@ -32,6 +32,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private long _lastTerm;
     private bool _isClosing;
     private volatile ProgressTracker? _progress;
+    private volatile Ballot? _victory;
 
     public DurableLog(DataDirectory directory, StateMachineAdapter machine, Func<long> freeSpace, Action<Exception> fail)
         : base(
@@ -58,6 +59,16 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
     /// <inheritdoc />
     long IPersistentState.Term => _hardState.RaftTerm;
+
+    /// <summary>
+    /// The campaign that this member has won and has not yet used to lead. It is never persisted, because a restarted member cannot know
+    /// whether it has led in its Raft term.
+    /// </summary>
+    public Ballot? Victory
+    {
+        get => _victory;
+        set => _victory = value;
+    }
 
     /// <summary>Whether the current Raft term and vote are persisted, so that messages may be sent.</summary>
     public bool IsHardStatePersisted => _hardState.IsPersisted;
@@ -101,9 +112,12 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <inheritdoc />
     bool IPersistentState.IsVotedFor(in ClusterMemberId id) => _hardState.MayVoteFor(id);
 
-    /// <inheritdoc />
-    ValueTask<long> IPersistentState.IncrementTermAsync(ClusterMemberId member, CancellationToken token) =>
-        new(_hardState.Increment(member));
+    /// <summary>Begins a candidacy. If this member has already won the current Raft term, DotNext counts those votes again.</summary>
+    ValueTask<long> IPersistentState.IncrementTermAsync(ClusterMemberId member, CancellationToken token)
+    {
+        var isRecount = Victory?.RaftTerm == RaftTerm && HasVotedFor(member);
+        return new(isRecount ? RaftTerm : _hardState.Increment(member));
+    }
 
     /// <inheritdoc />
     ValueTask IPersistentState.UpdateTermAsync(long term, bool resetLastVote, CancellationToken token)

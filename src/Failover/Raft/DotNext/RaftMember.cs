@@ -105,7 +105,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// Called when DotNext counts the votes. They were collected earlier, and are valid only for exactly this Raft term and log.
     /// </summary>
     public Task<Result<bool>> VoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token) =>
-        Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.Won == new Ballot(term, lastLogIndex, lastLogTerm) });
+        Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.CountVote(new(term, lastLogIndex, lastLogTerm)) });
 
     /// <inheritdoc />
     public Task<Result<ReplicationStatus>> AppendEntriesAsync<TEntry, TList>(
