@@ -52,8 +52,9 @@ internal sealed class Coordinator
     /// <summary>
     /// Starts coordinating. This member must be the Raft leader in the given term, and the state must include all entries of earlier terms.
     /// <paramref name="lostSince"/> is when this member lost the previous coordinator, or null if it did not lose one.
+    /// <paramref name="majorityFor"/> is how long it has been connected to a majority of the voters, or null if that is unknown.
     /// </summary>
-    public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? lostSince = null)
+    public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? lostSince = null, TimeSpan? majorityFor = null)
     {
         if (_term is not null)
         {
@@ -65,7 +66,7 @@ internal sealed class Coordinator
         _term = new CoordinatorTerm(context, _index, _processes, Predecessor);
         _index.SetTimers(_term.Timers);
         _processes.Update(state);
-        _stepDown.BeginTerm(now - (lostSince ?? now));
+        _stepDown.BeginTerm(now - (lostSince ?? now), majorityFor);
         foreach (var link in _links.All.ToArray())
         {
             _term.Admission.HandleHello(link);

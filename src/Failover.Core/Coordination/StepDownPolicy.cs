@@ -15,8 +15,8 @@ namespace Failover.Coordination;
 internal sealed class StepDownPolicy(CoordinatorSettings settings)
 {
     /// <summary>
-    /// After a slow Raft election, stepping down waits this multiple of the time without a coordinator. Voters keep longer timeouts for a
-    /// while after failed elections (docs/design/raft.md), so the next election would also be slow.
+    /// After a slow Raft election, stepping down waits this multiple of its duration. Voters keep longer timeouts for a while
+    /// after failed elections (docs/design/raft.md), so the next election would also be slow.
     /// </summary>
     private const int CooldownFactor = 40;
 
@@ -30,13 +30,17 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// <summary>Since when this coordinator has led an election while the other voters could elect a replacement, or null.</summary>
     private TimeSpan? _usefulSince;
 
-    /// <summary>A Raft election counts as slow if there was no coordinator for longer than this.</summary>
+    /// <summary>A Raft election counts as slow if a connected majority had no coordinator for longer than this.</summary>
     private TimeSpan SlowElection => settings.Timing.Lease / 4;
 
-    /// <summary>Starts a Raft term, given how long there was no coordinator before it.</summary>
-    public void BeginTerm(TimeSpan vacancy)
+    /// <summary>Starts a Raft term.</summary>
+    /// <param name="vacancy">How long there was no coordinator before it.</param>
+    /// <param name="majorityFor">How long this member has been connected to a majority, or null if that is unknown.</param>
+    public void BeginTerm(TimeSpan vacancy, TimeSpan? majorityFor)
     {
-        var cooldown = vacancy > SlowElection ? vacancy * CooldownFactor : TimeSpan.Zero;
+        // No election can succeed without a majority, so that time does not predict how long the next one takes.
+        var election = Min(vacancy, majorityFor ?? vacancy);
+        var cooldown = election > SlowElection ? election * CooldownFactor : TimeSpan.Zero;
         _cooldown = Min(cooldown, settings.MaxStepDownDelay);
         (_hasSteppedDown, _usefulSince) = (false, null);
     }

@@ -41,6 +41,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly CoordinatorLink _link;
     private readonly SessionRole _sessionRole;
     private volatile DriverLoop? _loop;
+    private IReplicatedLog? _log;
     private Thread? _thread;
     private DateTimeOffset? _coordinatorLostAt;
     private volatile string? _lastCoordinator;
@@ -104,6 +105,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public void Start(
         IReplicatedLog log, Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses)
     {
+        _log = log;
         var role = new CoordinatorRole(_context, log, _port, _policies, probeAddresses, _logger);
         _link.CoordinatorLost += log.ReplaceCoordinator;
         _loop = new DriverLoop(_context, _notifier, _sessionRole, role, _entrySizer);
@@ -166,7 +168,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         _logger.BecameCoordinator(_context.CoordinatorLogLevel, raftTerm);
         _context.Coordinator.Predecessor = _context.Session.LastReceived;
-        _context.Coordinator.StartCoordinating(raftTerm, _context.Feed.State, now, _context.Session.LostSince);
+        _context.Coordinator.StartCoordinating(raftTerm, _context.Feed.State, now, _context.Session.LostSince, _log?.MajorityConnectedFor);
     });
 
     /// <inheritdoc />

@@ -86,6 +86,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <inheritdoc />
     public bool AreElectionsSlow => _active is { Log.AreElectionsSlow: true };
 
+    /// <inheritdoc />
+    public TimeSpan? MajorityConnectedFor => _active?.Log.MajorityConnectedFor;
+
     /// <inheritdoc cref="InboundChannels.IsLinkedTo" />
     public bool IsLinkedTo(string voter) => _active?.Log is RaftLog log && log.IsLinkedTo(voter);
 

@@ -15,6 +15,9 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// <inheritdoc cref="ElectionTimeouts.AreElectionsSlow"/>
     bool AreElectionsSlow => false;
 
+    /// <summary>For how long this member has been connected to a majority of the voters; null if that is unknown.</summary>
+    TimeSpan? MajorityConnectedFor => null;
+
     /// <summary>
     /// Appends an entry of at most 4 MiB, and returns its index when it is committed and applied to this member's state machine. After a
     /// cancellation, the entry may still be committed.

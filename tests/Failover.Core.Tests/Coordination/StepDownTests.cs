@@ -113,6 +113,23 @@ public sealed class StepDownTests
         Assert.True(HasSteppedDown(coordinator));
     }
 
+    [Theory]
+    [InlineData(100, 1_000)]
+    [InlineData(600, 24_000)]
+    public void Time_without_a_majority_does_not_count_as_a_slow_election(int majorityFor, int stepsDownAt)
+    {
+        var coordinator = CoordinatorHarness.Settled(
+            ThreeCandidates().Lead("c"),
+            firstStepDownDelay: TimeSpan.FromSeconds(1),
+            missed: TimeSpan.FromMinutes(1),
+            majorityFor: TimeSpan.FromMilliseconds(majorityFor));
+        coordinator.Until(stepsDownAt - 1);
+        Assert.False(HasSteppedDown(coordinator));
+
+        coordinator.Until(stepsDownAt);
+        Assert.True(HasSteppedDown(coordinator));
+    }
+
     [Fact]
     public void The_delay_begins_when_elections_are_no_longer_slow()
     {

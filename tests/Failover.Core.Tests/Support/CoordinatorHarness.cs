@@ -65,10 +65,11 @@ internal sealed class CoordinatorHarness
         bool confirmCrashes = true,
         TimeSpan? firstStepDownDelay = null,
         TimeSpan missed = default,
-        NonVoterCommands nonVoterCommands = default)
+        NonVoterCommands nonVoterCommands = default,
+        TimeSpan? majorityFor = null)
     {
         var harness = new CoordinatorHarness(log, confirmCrashes, firstStepDownDelay, nonVoterCommands);
-        harness.Become(missed);
+        harness.Become(missed, majorityFor);
         foreach (var member in Members)
         {
             harness.SendHello(member);
@@ -95,7 +96,8 @@ internal sealed class CoordinatorHarness
         return this;
     }
 
-    public void Become(TimeSpan missed = default) => Coordinator.StartCoordinating(RaftTerm, Log.State, Now, Now - missed);
+    public void Become(TimeSpan missed = default, TimeSpan? majorityFor = null) =>
+        Coordinator.StartCoordinating(RaftTerm, Log.State, Now, Now - missed, majorityFor);
 
     public void SendHello(
         string member, long incarnation = 1, Guid? process = null, int? channel = null, bool hasPolicies = true, int maxFormat = DataFormat.Latest)

@@ -6,6 +6,24 @@ namespace Failover.IntegrationTests.RaftModel;
 public sealed class QuorumTests
 {
     [Fact]
+    public async Task The_time_connected_to_a_majority_restarts_when_the_majority_returns()
+    {
+        await using var cluster = new DotNextCluster(3, TimeSpan.FromMinutes(10));
+        await cluster.StartAllAsync();
+        var log = cluster.LogOf("a");
+        await Eventually.TrueAsync(() => log.MajorityConnectedFor > TimeSpan.FromMilliseconds(100));
+
+        await cluster.CrashAsync("b");
+        await cluster.CrashAsync("c");
+        await Eventually.TrueAsync(() => log.MajorityConnectedFor == TimeSpan.Zero);
+        var returnedAt = TimeProvider.System.GetTimestamp();
+        await cluster.StartAsync("b");
+
+        await Eventually.TrueAsync(() => log.MajorityConnectedFor > TimeSpan.Zero);
+        Assert.True(log.MajorityConnectedFor <= TimeProvider.System.GetElapsedTime(returnedAt));
+    }
+
+    [Fact]
     public Task A_partitioned_leader_commits_nothing_and_loses_what_it_appended() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();

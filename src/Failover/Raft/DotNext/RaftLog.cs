@@ -55,6 +55,9 @@ internal sealed class RaftLog : IReplicatedLog
     /// <inheritdoc />
     public bool AreElectionsSlow => _member is { Timer.Timeouts.AreElectionsSlow: true };
 
+    /// <inheritdoc />
+    public TimeSpan? MajorityConnectedFor => _member?.Node.MajorityConnectedFor;
+
     /// <summary>Whether the log has fully stopped and released its data directory.</summary>
     public bool HasClosed { get; private set; }
 

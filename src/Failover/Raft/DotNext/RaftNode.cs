@@ -76,6 +76,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public bool HasLiveLeader =>
         Leads && Log.Progress is { } progress ? _timer.Timeouts.IsLeaderLive(progress.TimeSinceQuorum) : _timer.HasLiveLeader;
 
+    /// <summary>For how long this member has been connected to a majority of the voters.</summary>
+    public TimeSpan MajorityConnectedFor => new(_voters.ReachedByQuorum(member => _members[member].Link!.OpenFor.Ticks));
+
     /// <inheritdoc />
     protected override ILogger Logger { get; }
 
