@@ -68,6 +68,7 @@ internal sealed class CandidacyReports
         {
             if (_candidacies.Join(registration))
             {
+                _candidacies.UpdateMissing(_state, registration.Election);
                 _orphans.Update(_state, registration.Election);
                 _queue.Add(registration.Election);
             }
@@ -131,6 +132,15 @@ internal sealed class CandidacyReports
         _state = state;
         if (state.Format < DataFormat.WithGroups)
         {
+            if (before.Format >= DataFormat.WithGroups)
+            {
+                // The cluster was reinitialized or recovered, and has no groups any more.
+                foreach (var registration in _candidacies.Registrations)
+                {
+                    _candidacies.UpdateMissing(state, registration.Election);
+                }
+            }
+
             return;
         }
 
@@ -144,6 +154,7 @@ internal sealed class CandidacyReports
         List<string> urgent = [];
         foreach (var election in changed.Where(election => NameSyntax.GroupOf(election) is not null))
         {
+            _candidacies.UpdateMissing(state, election);
             _orphans.Update(state, election);
             _verifier.Compare(before, state, election, isSnapshot);
             if (HasTakenEffect(election))
@@ -186,31 +197,29 @@ internal sealed class CandidacyReports
         Positions.SendAll();
     }
 
-    /// <summary>Queues the joins that a new channel must repeat, and returns the registrations that bypass the queue.</summary>
+    /// <summary>
+    /// Queues the joins that a new channel must repeat, and returns the registrations that bypass the queue. It does not examine the keys
+    /// that the state has, because the first renewal of a new coordinator waits for this.
+    /// </summary>
     private List<Registration> QueueRegistrations(SessionId session)
     {
         // The end of a non-voting member's last session has removed its candidacies, even if this member has not applied that yet.
         var isStateOutdated = _state.SessionOf(_member) is { IsJoined: true } known && known.Id != session;
         _isRegistering = false;
-        List<Registration> immediate = [];
-        HashSet<string> groups = [];
-        foreach (var registration in _candidacies.Registrations)
+
+        // One registration announces the settings of its group that are not in the state, such as the balance delay.
+        List<Registration> immediate = [.. _candidacies.Representatives];
+        HashSet<string> announced = [.. immediate.Select(registration => registration.Election)];
+        foreach (var election in announced.Where(name => NameSyntax.GroupOf(name) is not null))
         {
-            if (NameSyntax.GroupOf(registration.Election) is not { } group)
-            {
-                immediate.Add(registration);
-            }
-            else if (groups.Add(group))
-            {
-                // One registration announces the settings of its group that are not in the state, such as the balance delay.
-                immediate.Add(registration);
-                MarkSent(registration.Election);
-            }
-            else if (isStateOutdated || _candidacies.MustJoin(_state, registration.Election))
-            {
-                _queue.Add(registration.Election);
-                _isRegistering = true;
-            }
+            MarkSent(election);
+        }
+
+        var missing = isStateOutdated ? _candidacies.Registrations.Select(registration => registration.Election) : _candidacies.Missing;
+        foreach (var election in missing.Where(name => !announced.Contains(name)))
+        {
+            _queue.Add(election);
+            _isRegistering = true;
         }
 
         return immediate;

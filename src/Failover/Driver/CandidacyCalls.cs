@@ -9,7 +9,7 @@ namespace Failover.Driver;
 internal sealed class CandidacyCalls(DriverContext context)
 {
     /// <summary>The loop handles its other inputs, such as confirmations of the lease, after this many calls.</summary>
-    private const int MaxPerInput = 1_000;
+    private const int MaxPerInput = 250;
 
     private readonly Lock _gate = new();
 

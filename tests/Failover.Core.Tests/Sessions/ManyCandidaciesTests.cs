@@ -52,6 +52,31 @@ public sealed class ManyCandidaciesTests
         Assert.Equal(NamesOf([.. Tenants, .. Tenants]).Order(StringComparer.Ordinal), SentJoins.Order(StringComparer.Ordinal));
     }
 
+    /// <summary>Allocated bytes stand for work here: unlike time, they do not depend on the machine's load.</summary>
+    [Fact]
+    public void A_new_channel_causes_no_work_for_the_keys_that_the_state_has()
+    {
+        MeasureReconnection(Tenants[..10]);
+        var few = MeasureReconnection(Tenants[..10]);
+        var many = MeasureReconnection(Tenants);
+
+        Assert.InRange(many, 0, 2 * few);
+
+        long MeasureReconnection(Registration[] keys)
+        {
+            _member.Session.Join(keys);
+            _member.Apply(new Command.Register(Id, [.. keys]));
+            _member.Clear();
+
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            Reconnect();
+            var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+
+            Assert.Equal(["e", Tenants[0].Election], SentJoins);
+            return allocated;
+        }
+    }
+
     [Fact]
     public void A_new_channel_carries_one_registration_of_the_group_and_those_that_the_state_lacks()
     {
