@@ -32,6 +32,18 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
     [MoreFact]
     public Task Non_voting_members_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: ["voter"]);
 
+    [MoreFact]
+    public async Task A_coordinator_change_during_a_SetAsync_of_49000_keys_costs_no_lease()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signal that suspends a process.");
+        await StartAsync(voters: Replicas, useSetAsync: true);
+        var lostAtStart = CountLost();
+
+        await Task.WhenAll(SetKeysAsync(49_000), ReplaceCoordinatorAsync(servedKeys: 40_000));
+
+        AssertNoneLostSince(lostAtStart);
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var member in _members.Values)
@@ -47,7 +59,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
         _directory.Dispose();
     }
 
-    private async Task RunAsync(int keys, string[] voters)
+    private async Task StartAsync(string[] voters, bool useSetAsync)
     {
         foreach (var voter in voters)
         {
@@ -56,14 +68,19 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 
         foreach (var member in voters.Union(Replicas))
         {
-            Start(member);
+            Start(member, useSetAsync);
         }
 
         await Eventually.TrueAsync(() => _reports.Values.Count(report => report.Began > report.Lost) == _members.Count, Describe);
 
         // The members' warm-up would compete with the burst.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System, TestContext.Current.CancellationToken);
-        var lostAtStart = _reports.Values.Sum(report => report.Lost);
+    }
+
+    private async Task RunAsync(int keys, string[] voters)
+    {
+        await StartAsync(voters, useSetAsync: false);
+        var lostAtStart = CountLost();
 
         await SetKeysAsync(keys);
         await SetKeysAsync(0);
@@ -74,7 +91,42 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
             return _elections == _members.Count;
         });
 
-        var lost = _reports.Values.Sum(report => report.Lost) - lostAtStart;
+        AssertNoneLostSince(lostAtStart);
+    }
+
+    /// <summary>Suspends the coordinator until it is replaced, as a long GC pause would.</summary>
+    private async Task ReplaceCoordinatorAsync(int servedKeys)
+    {
+        var started = Stopwatch.GetTimestamp();
+        while (_reports.Values.Sum(report => report.Serving) < servedKeys)
+        {
+            Assert.True(Stopwatch.GetElapsedTime(started) < Limit, Describe());
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+
+        if (!_members.TryGetValue(_reports["n1"].Coordinator, out var coordinator))
+        {
+            // The role is already moving.
+            return;
+        }
+
+        var other = Replicas.First(name => name != coordinator.Name);
+        coordinator.Send(ProcessSignal.Stop);
+        try
+        {
+            await Eventually.TrueAsync(() => _reports[other].Coordinator != coordinator.Name, Describe);
+        }
+        finally
+        {
+            coordinator.Send(ProcessSignal.Continue);
+        }
+    }
+
+    private int CountLost() => _reports.Values.Sum(report => report.Lost);
+
+    private void AssertNoneLostSince(int lostAtStart)
+    {
+        var lost = CountLost() - lostAtStart;
         output.WriteLine($"Unrelated leaderships lost: {lost}. {Describe()}");
         Assert.True(lost == 0, Describe());
     }
@@ -95,7 +147,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 
     private string Describe() => string.Join('\n', [.. _reports.Select(report => $"{report.Key}: {report.Value}"), .. _log.Take(50)]);
 
-    private void Start(string name)
+    private void Start(string name, bool useSetAsync)
     {
         string[] role = _voters.ContainsKey(name)
             ?
@@ -109,6 +161,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
             Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll"),
             [
                 "burst",
+                $"--UseSetAsync={useSetAsync}",
                 "--Logging:LogLevel:Default=Warning",
                 "--Logging:Console:FormatterName=systemd",
                 "--Failover:WarmUp=true",
@@ -123,8 +176,8 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
     {
         switch (line.Split(' '))
         {
-            case ["serving", var serving, var began, var lost]:
-                _reports[member] = new Report(Parse(serving), Parse(began), Parse(lost));
+            case ["serving", var serving, var began, var lost, var coordinator]:
+                _reports[member] = new Report(Parse(serving), Parse(began), Parse(lost), coordinator);
                 break;
             case ["elections", var count]:
                 _elections = Parse(count);
@@ -138,5 +191,5 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
     }
 
     /// <summary>How many keys a member serves, and how many leaderships of its dedicated election have begun and ended.</summary>
-    private sealed record Report(int Serving, int Began, int Lost);
+    private sealed record Report(int Serving, int Began, int Lost, string Coordinator);
 }

@@ -7,7 +7,7 @@ namespace Failover.HostChild;
 
 /// <summary>
 /// Leads an election that only this member has, alongside a group whose number of keys is read from each line of standard input. Regularly
-/// prints how many keys it serves, and how many leaderships of its dedicated election have begun and ended.
+/// prints how many keys it serves, how many leaderships of its dedicated election have begun and ended, and the coordinator.
 /// </summary>
 internal sealed class BurstHost : IElectionKeySource
 {
@@ -24,16 +24,23 @@ internal sealed class BurstHost : IElectionKeySource
         var builder = Host.CreateApplicationBuilder(args);
         var own = $"own-{builder.Configuration["Failover:Member"]}";
         builder.Services.AddSingleton(burst);
-        builder.Services.AddFailover(builder.Configuration)
+        var failover = builder.Services.AddFailover(builder.Configuration)
             .AddElection(own)
             .AddLeaderService<OwnService>(own)
             .AddElectionGroup(Group)
-            .UseKeys<BurstHost>(Group, TimeSpan.FromSeconds(2))
             .AddLeaderService<KeyService>(Group);
+        var usesSetAsync = builder.Configuration["UseSetAsync"] == bool.TrueString;
+        if (!usesSetAsync)
+        {
+            failover.UseKeys<BurstHost>(Group, TimeSpan.FromSeconds(2));
+        }
+
         using var host = builder.Build();
         await host.StartAsync();
 
-        using var reports = TimeProvider.System.CreateTimer(_ => burst.Report(), null, TimeSpan.Zero, TimeSpan.FromMilliseconds(100));
+        var cluster = host.Services.GetRequiredService<IFailoverCluster>();
+        using var reports = TimeProvider.System.CreateTimer(
+            _ => burst.Report(cluster), null, TimeSpan.Zero, TimeSpan.FromMilliseconds(100));
         while (Console.In.ReadLine() is { } line)
         {
             if (line == "count")
@@ -43,6 +50,11 @@ internal sealed class BurstHost : IElectionKeySource
             else
             {
                 burst._keys = int.Parse(line, CultureInfo.InvariantCulture);
+                if (usesSetAsync)
+                {
+                    var keys = await burst.GetKeysAsync(CancellationToken.None);
+                    await host.Services.GetRequiredService<IElectionGroups>().SetAsync(Group, keys);
+                }
             }
         }
 
@@ -56,8 +68,8 @@ internal sealed class BurstHost : IElectionKeySource
     private static async Task WaitAsync(CancellationToken lost) =>
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private void Report() =>
-        Console.WriteLine($"serving {Volatile.Read(ref _serving)} {Volatile.Read(ref _began)} {Volatile.Read(ref _lost)}");
+    private void Report(IFailoverCluster cluster) => Console.WriteLine(
+        $"serving {Volatile.Read(ref _serving)} {Volatile.Read(ref _began)} {Volatile.Read(ref _lost)} {cluster.Coordinator ?? "none"}");
 
     private sealed class OwnService(BurstHost burst) : LeaderService
     {
