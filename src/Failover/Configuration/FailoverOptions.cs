@@ -220,6 +220,12 @@ public sealed class FailoverOptions
     /// <summary>How often the health checks run. Used with <c>UseHealthChecks</c>. Default: 2 s. From 10 ms to 1 h.</summary>
     public TimeSpan HealthCheckInterval { get; set; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>
+    /// How long a work item may wait for the thread pool before this member stops renewing its lease, so that another member takes over.
+    /// A value below <see cref="LeaseDuration"/> counts as <see cref="LeaseDuration"/>. Default: 10 s. From 0 to 1 h.
+    /// </summary>
+    public TimeSpan MaxThreadPoolDelay { get; set; } = TimeSpan.FromSeconds(10);
+
     /// <summary>How long a member is excluded as a candidate after it gives up a leadership.</summary>
     public QuarantineOptions Quarantine { get; } = new();
 

@@ -58,6 +58,7 @@ internal static class TimingRules
         problems.CheckRange(nameof(options.ShutdownHandOverTimeout), options.ShutdownHandOverTimeout, TimeSpan.Zero, Hour);
         problems.CheckRange(nameof(options.UnhealthyGracePeriod), options.UnhealthyGracePeriod, TimeSpan.Zero, Hour);
         problems.CheckRange(nameof(options.HealthCheckInterval), options.HealthCheckInterval, TimeSpan.FromMilliseconds(10), Hour);
+        problems.CheckRange(nameof(options.MaxThreadPoolDelay), options.MaxThreadPoolDelay, TimeSpan.Zero, Hour);
         problems.CheckRange("Quarantine:AfterResignation", options.Quarantine.AfterResignation, TimeSpan.Zero, Day);
         problems.CheckRange("Quarantine:AfterServiceFailure", options.Quarantine.AfterServiceFailure, TimeSpan.Zero, Day);
     }

@@ -36,6 +36,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Counter<long> _requests;
     private readonly Counter<long> _refusedRaftTerms;
     private readonly Counter<long> _alerts;
+    private readonly Counter<long> _starvations;
     private readonly ElectionFlags _openRequests = new();
     private readonly ElectionFlags _openVacancies = new();
     private HashSet<string> _configuredElections = [];
@@ -89,6 +90,8 @@ internal sealed class FailoverMetrics : IDisposable
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
         _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alert delivery attempts, by receiver and result.");
+        _starvations = _meter.CreateCounter<long>(
+            "failover.thread_pool.starvations", "{starvation}", "Waits for the thread pool that outlasted the lease.");
         _meter.CreateObservableGauge("failover.voters", () => ObserveVoters(health => health.Total), "{voter}", "Voters of the cluster.");
         _meter.CreateObservableGauge(
             "failover.voters.up", () => ObserveVoters(health => WhileConnected(health.Up)), "{voter}", "Voters that have a session.");
@@ -128,6 +131,7 @@ internal sealed class FailoverMetrics : IDisposable
     {
         Volatile.Write(ref _isStarted, true);
         Volatile.Write(ref _configuredElections, [.. elections]);
+        _starvations.Add(0, _cluster);
         foreach (var election in _configuredElections)
         {
             _leadershipsHeld.Add(0, _cluster, Election(election));
@@ -155,6 +159,8 @@ internal sealed class FailoverMetrics : IDisposable
         _requests.Add(1, _cluster, Election(election), Change(step == RequestStep.Opened ? "opened" : "escalated"));
 
     public void SessionsCounted(int open) => _sessions.Record(open, _cluster);
+
+    public void ThreadPoolStarved() => _starvations.Add(1, _cluster);
 
     public void CoordinatorChanged() => _coordinatorChanges.Add(1, _cluster);
 

@@ -38,4 +38,14 @@ internal static partial class TimingLog
     [LoggerMessage(2516, LogLevel.Debug,
         "The warm-up was abandoned, because a lease renewal was late. The first failover may be slower.")]
     public static partial void WarmUpAbandoned(this ILogger logger);
+
+    [LoggerMessage(2517, LogLevel.Warning,
+        "The thread pool is starved: a work item has waited {Milliseconds:0} ms, and {Pending} are queued. This member stops renewing " +
+        "its lease after {MaxMilliseconds:0} ms (Failover:MaxThreadPoolDelay). Remove blocking calls from thread pool threads.")]
+    public static partial void ThreadPoolStarved(this ILogger logger, double milliseconds, long pending, double maxMilliseconds);
+
+    [LoggerMessage(2518, LogLevel.Warning,
+        "This member stopped coordinating, because its thread pool was starved while a log entry or a connection needed it. Remove " +
+        "blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads.")]
+    public static partial void ResignedWhileStarved(this ILogger logger);
 }

@@ -66,12 +66,17 @@ internal sealed class ChannelTable(Inbox inbox)
             await foreach (var frame in channel.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
             {
                 var message = CoreCodec.DecodeMessage(frame.Span);
-                inbox.Post(now => received(number, message, now));
-                waiting += frame.Length + BytesPerMessage;
-                if (waiting > MaxWaitingBytes)
+                var bytes = frame.Length + BytesPerMessage;
+                inbox.Post(now =>
+                {
+                    Interlocked.Add(ref waiting, -bytes);
+                    received(number, message, now);
+                });
+
+                // Only a real backlog may wait, because reading resumes on the thread pool.
+                if (Interlocked.Add(ref waiting, bytes) > MaxWaitingBytes)
                 {
                     await inbox.SettleAsync().ConfigureAwait(false);
-                    waiting = 0;
                 }
             }
         }

@@ -16,6 +16,9 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
     /// <summary>How long opening a channel, a barrier or a proposal may take before it counts as failed.</summary>
     public TimeSpan CallTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long the thread pool may be starved before this member stops renewing its lease. At least the lease.</summary>
+    public TimeSpan MaxThreadPoolDelay { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>How long a member whose leader service failed is not a candidate of that election.</summary>
     public TimeSpan QuarantineAfterServiceFailure { get; init; } = TimeSpan.FromSeconds(30);
 
@@ -73,6 +76,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
         };
         return new DriverSettings(session, coordinator)
         {
+            MaxThreadPoolDelay = options.MaxThreadPoolDelay > settings.Timing.Lease ? options.MaxThreadPoolDelay : settings.Timing.Lease,
             QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure,
             Groups = settings.Groups.Where(group => options.IsCandidateOf(group.Value))
                 .ToDictionary(group => group.Key, group => Register(group.Key, group.Value, balancesByDefault: true)),

@@ -65,7 +65,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _notifier = new ElectionNotifier(member, context.Session, context.Feed);
         _reporter = new ClusterEventReporter(context, election => _notifier.Find(election) is not null, metrics, logger, leaderLogger);
         _link = new CoordinatorLink(context, port, logger);
-        var keeper = new SessionLeaseKeeper(member.Timing, context.TimeProvider, watchdog, lease, metrics, logger, OnLeaseExpired);
+        var time = context.TimeProvider;
+        var threadPool = new ThreadPoolMonitor(member.Timing.Lease, context.Settings.MaxThreadPoolDelay, time, metrics, logger);
+        var keeper = new SessionLeaseKeeper(member.Timing, time, watchdog, threadPool, lease, metrics, logger, OnLeaseExpired);
         LeaseDiagnosis = keeper.Diagnosis;
         _sessionRole = new SessionRole(context, _link, keeper, _notifier, policies, logger);
         watchdog.Failed = OnFailed;

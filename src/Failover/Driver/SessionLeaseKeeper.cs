@@ -13,6 +13,7 @@ internal sealed class SessionLeaseKeeper(
     Timing timing,
     TimeProvider timeProvider,
     LeaseWatchdog watchdog,
+    ThreadPoolMonitor threadPool,
     CurrentLease current,
     FailoverMetrics metrics,
     ILogger logger,
@@ -22,10 +23,13 @@ internal sealed class SessionLeaseKeeper(
     private DateTimeOffset _since;
     private DateTimeOffset? _renewalSentAt;
 
-    public LeaseDiagnosis Diagnosis { get; } = new(timing, timeProvider, watchdog, logger);
+    public LeaseDiagnosis Diagnosis { get; } = new(timing, timeProvider, watchdog, threadPool, logger);
 
     /// <summary>The lease of the current session, or null.</summary>
     public SessionLease? Current => current.Value;
+
+    /// <summary>Whether this member may renew its lease or open a session. Call it before each attempt.</summary>
+    public bool MayRenew() => !threadPool.IsStarvedTooLong();
 
     /// <summary>Records a renewal that is about to be sent.</summary>
     public void OnRenewalSent()

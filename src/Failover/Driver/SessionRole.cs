@@ -30,12 +30,7 @@ internal sealed class SessionRole(
                 _ = link.ConnectAsync(connect.Member);
                 break;
             case SessionOutput.Send send:
-                if (send.Message is SessionMessage.Renew)
-                {
-                    leases.OnRenewalSent();
-                }
-
-                context.Channels.Send(send.Channel, send.Message);
+                Send(send);
                 break;
             case SessionOutput.CloseChannel close:
                 context.Channels.Close(close.Channel);
@@ -120,6 +115,22 @@ internal sealed class SessionRole(
         context.Feed.Coordinator = null;
         context.Feed.Signal();
         _stopped.TrySetResult();
+    }
+
+    private void Send(SessionOutput.Send send)
+    {
+        // To the core, a withheld message is a silent coordinator, so the lease expires by the usual rules.
+        if (send.Message is SessionMessage.Renew or SessionMessage.Hello && !leases.MayRenew())
+        {
+            return;
+        }
+
+        if (send.Message is SessionMessage.Renew)
+        {
+            leases.OnRenewalSent();
+        }
+
+        context.Channels.Send(send.Channel, send.Message);
     }
 
     private void EndLease(SessionOutput.EndLease end)

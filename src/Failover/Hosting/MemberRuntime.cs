@@ -185,7 +185,10 @@ internal sealed class MemberRuntime : IAsyncDisposable
         state,
         _settings.Timing.Lease,
         _timeProvider,
-        Logger(LogCategories.NonVoterLog));
+        Logger(LogCategories.NonVoterLog))
+    {
+        MaxSilence = () => _lease.Value is { IsValid: true } ? _context.Settings.MaxThreadPoolDelay : _settings.Timing.Lease,
+    };
 
     private VoterParts CreateVoterParts(EpochRegistry epochs, ClusterStateMachine machine, RecentEntries recent)
     {

@@ -1,3 +1,4 @@
+using Failover.Diagnostics;
 using Failover.Sessions;
 using Failover.Storage;
 using Microsoft.Extensions.Logging;
@@ -8,7 +9,7 @@ namespace Failover.Leases;
 /// Logs a cause within this process if one explains an expired lease, which otherwise looks like a network fault. It compares cumulative
 /// delays with their values when the last confirmed renewal was sent. For the driver's thread only.
 /// </summary>
-internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatchdog watchdog, ILogger logger)
+internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatchdog watchdog, ThreadPoolMonitor threadPool, ILogger logger)
 {
     private readonly Queue<(long At, LocalDelays Delays)> _samples = [];
     private SessionLease? _lease;
@@ -53,7 +54,8 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
     {
         if (_lease is { } lease && time.GetTimestamp() >= lease.ExpiresAt)
         {
-            var delays = Measure().Since(_samples.Peek().Delays) with { ThreadPool = _probe?.Delay ?? TimeSpan.Zero };
+            TimeSpan[] waits = [_probe?.Delay ?? TimeSpan.Zero, threadPool.Delay];
+            var delays = Measure().Since(_samples.Peek().Delays) with { ThreadPool = waits.Max() };
 
             // DotNext flushes once more after each commit, unobserved, so the period before the lease counts as well.
             delays.Report(logger, threshold: timing.Lease / 4, wasLogWritten: Disk?.WasBusyWithin(2 * timing.Lease) == true);
@@ -62,7 +64,7 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
         _lease = null;
     }
 
-    /// <summary>The thread pool is probed only while a renewal is late, because waking it is most of an idle member's CPU time.</summary>
+    /// <summary>Probes the thread pool as soon as a renewal is late, because the monitor's next probe may come too late to explain it.</summary>
     private void ProbeWhenLate(SessionLease lease)
     {
         _probe = null;

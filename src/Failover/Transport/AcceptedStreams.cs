@@ -45,6 +45,12 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     public async ValueTask<bool> TryTakeAsync(HandshakeRequest request, Connection connection)
     {
         backoff.Forget(request.Sender.Member);
+        connection.SetReaderPriority(request.Kind switch
+        {
+            StreamKind.Raft => ReaderPriority.High,
+            StreamKind.Session => ReaderPriority.Normal,
+            _ => ReaderPriority.None,
+        });
         if (request.Kind == StreamKind.Idle)
         {
             return _watchers.TryAdd(request.Sender.Member, connection);

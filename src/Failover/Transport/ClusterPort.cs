@@ -97,6 +97,9 @@ internal sealed class ClusterPort : IClusterPort
     /// <inheritdoc />
     public bool IsReachable => !_listenerFailed.Task.IsCompleted;
 
+    /// <inheritdoc />
+    public bool LacksReaderThreads => _sessions.LacksReaderThreads;
+
     /// <summary>The listening address, or null before the port has started.</summary>
     public EndPoint? LocalEndPoint { get; private set; }
 

@@ -36,6 +36,9 @@ internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndP
     /// <summary>Cancelled once nothing more can be received. Callbacks run on the thread pool, never under a caller's lock.</summary>
     public CancellationToken Closed => _closed.Token;
 
+    /// <summary>Whether the socket is read on the thread pool, so that starvation would delay its messages. False in memory.</summary>
+    public virtual bool LacksReaderThread => false;
+
     public override bool CanRead => true;
 
     public override bool CanWrite => true;
@@ -63,6 +66,11 @@ internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndP
         {
             throw exception is not IOException && _closeReason is { } reason ? new ClosedLocallyException(reason) : Wrap(exception);
         }
+    }
+
+    /// <summary>Decides the priority of an accepted connection, once its handshake has shown its purpose.</summary>
+    public virtual void SetReaderPriority(ReaderPriority priority)
+    {
     }
 
     /// <summary>Signals the end of the stream to the peer, which can continue to send.</summary>
@@ -151,8 +159,14 @@ internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndP
         try
         {
             await handshake.ConfigureAwait(false);
-            while (await ReceiveAsync(writer.GetMemory(bufferBytes)).ConfigureAwait(false) is > 0 and var count)
+            while (true)
             {
+                var count = await ReceiveAsync(writer.GetMemory(bufferBytes)).ConfigureAwait(false);
+                if (count == 0)
+                {
+                    break;
+                }
+
                 writer.Advance(count);
                 if ((await writer.FlushAsync().ConfigureAwait(false)).IsCanceled)
                 {

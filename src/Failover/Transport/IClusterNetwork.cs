@@ -16,6 +16,10 @@ internal interface IClusterNetwork
     /// </exception>
     ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default);
 
+    /// <summary>Connects as <see cref="ConnectAsync"/> does, for heartbeats or renewals, which must not wait for the thread pool.</summary>
+    ValueTask<Connection> ConnectWithReaderThreadAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
+        ConnectAsync(endpoint, cancellationToken);
+
     ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default);
 
     /// <summary>The addresses behind a host name, for a caller that connects to each of them separately.</summary>

@@ -18,4 +18,7 @@ internal interface IRaftPort
     /// <remarks><paramref name="connected"/> is called when the peer has accepted the connection, before the handshake.</remarks>
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
     Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
+
+    /// <summary>Whether any Raft or session channel is read on the thread pool, because no reader thread was available.</summary>
+    bool LacksReaderThreads => false;
 }

@@ -35,7 +35,9 @@ internal sealed class PortConnector(
             throw reason;
         }
 
-        var connection = await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
+        var connection = kind is StreamKind.Raft or StreamKind.Session
+            ? await network.ConnectWithReaderThreadAsync(address, cancellationToken).ConfigureAwait(false)
+            : await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
         connection = (security ?? options.Security).SecureOutbound(connection, target, address);
         if (kind == StreamKind.Idle)
         {

@@ -54,7 +54,8 @@ public sealed class MetricsTests : IDisposable
     {
         var time = new FakeTimeProvider();
         using var watchdog = new LeaseWatchdog(time);
-        var keeper = new SessionLeaseKeeper(Timing.Default, time, watchdog, _lease, _metrics, NullLogger.Instance, _ => { });
+        var threadPool = new ThreadPoolMonitor(Timing.Default.Lease, Timing.Default.Lease, time, _metrics, NullLogger.Instance);
+        var keeper = new SessionLeaseKeeper(Timing.Default, time, watchdog, threadPool, _lease, _metrics, NullLogger.Instance, _ => { });
         var (session, lease) = (new SessionId("a", 1), TimeSpan.FromSeconds(2));
 
         keeper.Extend(session, time.GetElapsedTime(0) + lease);
@@ -75,6 +76,7 @@ public sealed class MetricsTests : IDisposable
         _metrics.Promoted(VacancyCause.CrashConfirmed, TimeSpan.FromMilliseconds(250));
         _metrics.SessionsCounted(3);
         _metrics.CoordinatorChanged();
+        _metrics.ThreadPoolStarved();
         _metrics.LeadershipBegan("orders");
         _metrics.LeadershipEnded("orders");
         _metrics.SnapshotSized(512);
@@ -89,6 +91,7 @@ public sealed class MetricsTests : IDisposable
                 "failover.vacancy.duration s 0.25 failover.cause=crash_confirmed",
                 "failover.sessions {session} 3 ",
                 "failover.coordinator.changes {change} 1 ",
+                "failover.thread_pool.starvations {starvation} 1 ",
                 "failover.leadership.held {leadership} 1 failover.election=orders",
                 "failover.leadership.held {leadership} -1 failover.election=orders",
                 "failover.snapshot.size By 512 ",

@@ -37,12 +37,44 @@ public sealed class ChannelTableTests
         Assert.Equal(Messages, received);
     }
 
+    [Fact]
+    public void Reading_never_waits_for_a_loop_that_keeps_up()
+    {
+        // Such a wait would end on the thread pool, and stop the renewals while that is starved.
+        const int Messages = 5_000;
+        var inbox = new Inbox(TimeProvider.System);
+        var (received, waits) = (0, 0);
+        using var finished = new ManualResetEventSlim();
+        new ChannelTable(inbox).Add(new EagerChannel(Messages) { AfterEach = HandleInputs }, (_, _, _) => received++, (_, _, _, _) => { });
+
+        Assert.True(finished.Wait(Eventually.Limit, TestContext.Current.CancellationToken));
+        Assert.Equal(0, waits);
+
+        void HandleInputs()
+        {
+            Queue<Input> inputs = [];
+            inbox.Take(inputs, TimeSpan.Zero);
+            foreach (var input in inputs)
+            {
+                waits += input.IsAwaited ? 1 : 0;
+                input.Handle(default);
+            }
+
+            if (received == Messages)
+            {
+                finished.Set();
+            }
+        }
+    }
+
     /// <summary>A channel whose next message is always available.</summary>
     private sealed class EagerChannel(int messages) : IFrameChannel
     {
         private int _read;
 
         public int Read => Volatile.Read(ref _read);
+
+        public Action? AfterEach { get; init; }
 
         public PeerIdentity Remote { get; } = new("n2", Guid.NewGuid());
 
@@ -58,6 +90,7 @@ public sealed class ChannelTableTests
             {
                 Interlocked.Increment(ref _read);
                 yield return frame;
+                AfterEach?.Invoke();
             }
         }
 

@@ -1,3 +1,4 @@
+using Failover.Diagnostics;
 using Failover.Leases;
 using Failover.Sessions;
 using Microsoft.Extensions.Time.Testing;
@@ -44,7 +45,9 @@ public sealed class LeaseDiagnosisTests
         var (time, timing) = (new FakeTimeProvider(), Timing.Default with { Lease = TimeSpan.FromHours(1) });
         using var log = new LogRecorder();
         using var watchdog = new LeaseWatchdog(time);
-        var diagnosis = new LeaseDiagnosis(timing, time, watchdog, log);
+        using var metrics = new FailoverMetrics(() => null);
+        var threadPool = new ThreadPoolMonitor(timing.Lease, timing.Lease, time, metrics, log);
+        var diagnosis = new LeaseDiagnosis(timing, time, watchdog, threadPool, log);
         diagnosis.OnConfirmed(new SessionLease(time, time.GetTimestampIn(timing.Lease), timing.SafetyMargin));
         var isWaiting = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         watchdog.Watch(() => long.MinValue, isWaiting.SetResult);

@@ -1,3 +1,4 @@
+using Failover.Diagnostics;
 using Failover.Leaderships;
 using Failover.Leases;
 using Microsoft.Extensions.Time.Testing;
@@ -53,19 +54,39 @@ public sealed class StarvedThreadPoolTests
     [Fact]
     public void A_probe_measures_how_long_the_thread_pool_is_blocked()
     {
-        var (time, release) = (new FakeTimeProvider(), new ManualResetEventSlim());
-        for (var i = 0; i < Blockers; i++)
-        {
-            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Eventually.Limit), null);
-        }
-
+        var time = new FakeTimeProvider();
+        var blocked = new BlockedThreadPool();
         var probe = new ThreadPoolProbe(time);
         time.Advance(TimeSpan.FromSeconds(1));
         var whileBlocked = probe.Delay;
-        release.Set();
+        blocked.Dispose();
         Assert.True(SpinWait.SpinUntil(() => probe.HasRun, Eventually.Limit));
         time.Advance(TimeSpan.FromSeconds(1));
 
         Assert.Equal((TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)), (whileBlocked, probe.Delay));
+    }
+
+    [Fact]
+    public void Starvation_is_reported_once_after_a_lease_and_stops_renewals_after_the_maximum_delay()
+    {
+        var time = new FakeTimeProvider();
+        using var log = new LogRecorder();
+        using var metrics = new FailoverMetrics(() => null);
+        var monitor = new ThreadPoolMonitor(TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(10), time, metrics, log);
+        using (new BlockedThreadPool())
+        {
+            Assert.False(monitor.IsStarvedTooLong());
+            time.Advance(TimeSpan.FromSeconds(2));
+            Assert.False(monitor.IsStarvedTooLong());
+            Assert.Empty(log.TakeIds());
+
+            time.Advance(TimeSpan.FromSeconds(8));
+            Assert.False(monitor.IsStarvedTooLong());
+            time.Advance(TimeSpan.FromSeconds(1));
+            Assert.True(monitor.IsStarvedTooLong());
+            Assert.Equal([2517], log.TakeIds());
+        }
+
+        Assert.True(SpinWait.SpinUntil(() => !monitor.IsStarvedTooLong(), Eventually.Limit));
     }
 }

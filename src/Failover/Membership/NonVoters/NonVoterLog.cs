@@ -35,6 +35,12 @@ internal sealed class NonVoterLog(
     private string? _coordinator;
     private long _lastResponseAt;
 
+    /// <summary>
+    /// Returns how long the coordinator is remembered while no voter responds. That is longer than the lease if it still confirms
+    /// renewals, because voters serve the state on a thread pool that may be starved.
+    /// </summary>
+    public Func<TimeSpan> MaxSilence { get; init; } = () => lease;
+
     /// <summary>The result of the last attempt at each address while no voter is followed; otherwise null.</summary>
     public string? Problem => connector.Problem;
 
@@ -218,10 +224,10 @@ internal sealed class NonVoterLog(
         }
     }
 
-    /// <summary>Forgets the coordinator once no voter has been followed for a whole lease.</summary>
+    /// <summary>Forgets the coordinator once no voter has been followed for too long.</summary>
     private void ExpireCoordinator()
     {
-        if (timeProvider.GetElapsedTime(_lastResponseAt) > lease)
+        if (timeProvider.GetElapsedTime(_lastResponseAt) > MaxSilence())
         {
             SetCoordinator(null);
         }

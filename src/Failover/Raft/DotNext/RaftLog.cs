@@ -25,6 +25,7 @@ internal sealed class RaftLog : IReplicatedLog
     private readonly Stack<IAsyncDisposable> _parts = new();
     private OpenLog? _log;
     private volatile Member? _member;
+    private int _proposals;
 
     public RaftLog(
         ConsensusSettings settings,
@@ -118,26 +119,15 @@ internal sealed class RaftLog : IReplicatedLog
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(entry.Length, EntryEnvelope.MaxEntryLength);
         var leadership = LeadershipIn(raftTerm) ?? throw new NotCoordinatorException($"This member does not lead in Raft term {raftTerm}.");
-        var proposal = new PendingProposal(raftTerm);
-        var (storage, node) = (Storage, Node);
-        long appended;
+        Interlocked.Increment(ref _proposals);
         try
         {
-            appended = await storage.AppendProposalAsync(
-                new BinaryLogEntry { Term = raftTerm, Content = EntryEnvelope.Seal(raftTerm, entry.Span), Context = proposal },
-                cancellationToken).ConfigureAwait(false);
+            return await AppendAndApplyAsync(entry, leadership, cancellationToken).ConfigureAwait(false);
         }
-        catch (Exception error) when (error is not (OperationCanceledException or NotCoordinatorException))
+        finally
         {
-            throw new NotCoordinatorException("The entry could not be appended.", error);
+            Interlocked.Decrement(ref _proposals);
         }
-
-        node.BeginRound();
-        _ = storage.FlushInBackgroundAsync(appended);
-        await using var registration = leadership.Ended.UnsafeRegister(
-            static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
-            proposal).ConfigureAwait(false);
-        return await proposal.Applied.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
@@ -213,6 +203,39 @@ internal sealed class RaftLog : IReplicatedLog
             ? held
             : null;
 
+    private async Task<long> AppendAndApplyAsync(ReadOnlyMemory<byte> entry, RaftLeadership leadership, CancellationToken cancellationToken)
+    {
+        var raftTerm = leadership.RaftTerm;
+        var proposal = new PendingProposal(raftTerm);
+        var (storage, node) = (Storage, Node);
+        long appended;
+        try
+        {
+            appended = await storage.AppendProposalAsync(
+                new BinaryLogEntry { Term = raftTerm, Content = EntryEnvelope.Seal(raftTerm, entry.Span), Context = proposal },
+                cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or NotCoordinatorException))
+        {
+            throw new NotCoordinatorException("The entry could not be appended.", error);
+        }
+
+        node.BeginRound();
+        _ = storage.FlushInBackgroundAsync(appended);
+        await using var registration = leadership.Ended.UnsafeRegister(
+            static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
+            proposal).ConfigureAwait(false);
+        return await proposal.Applied.WaitAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether other members' leases depend on this Raft leader's thread pool, on which DotNext commits and applies.</summary>
+    private bool NeedsThreadPool()
+    {
+        var isTakingOffice = _member?.Leadership.Held is null;
+        var hasUnappliedEntry = Volatile.Read(ref _proposals) > 0 || Storage.LastAppliedIndex < Storage.LastEntryIndex;
+        return isTakingOffice || hasUnappliedEntry || _port.LacksReaderThreads;
+    }
+
     /// <summary>Creates the components in order and joins the cluster. They are disposed in reverse order.</summary>
     private async Task JoinAsync(DurableLog storage, CancellationToken token)
     {
@@ -247,7 +270,8 @@ internal sealed class RaftLog : IReplicatedLog
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure));
         Add(node);
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
-        var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, IsReachable, queued, _time));
+        var threadPool = Watch(new StarvationWatch(NeedsThreadPool, _time).WaitingSince);
+        var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, threadPool, IsReachable, queued, _time));
         heartbeats.Start();
 
         // Set before the node starts, because the observer may call back as soon as this member leads.

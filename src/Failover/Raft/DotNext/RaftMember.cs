@@ -61,7 +61,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// <summary>Sends this follower a heartbeat with the commit index, if this process leads. Does not wait.</summary>
     public void SendHeartbeat()
     {
-        if (!node.Leads || node.Log.Progress is not { } progress || !node.Log.IsHardStatePersisted || node.HasFailed)
+        if (!node.Leads || node.Log.Progress is not { } progress || !node.Log.IsHardStatePersisted || node.HasFailed || node.IsStarved)
         {
             return;
         }
@@ -289,7 +289,10 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         {
             var confirmed = progress.ConfirmAsync();
             node.SendHeartbeats();
+
+            // A confirmation completes on a reader thread, which DotNext's round must not occupy.
             await Task.WhenAny(reopened, confirmed).ConfigureAwait(false);
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         }
 
         if (!link.IsOpen || !_sending.IsCompleted)

@@ -65,6 +65,13 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>Whether this member has failed and no longer sends messages.</summary>
     public bool HasFailed => _failure.HasOccurred;
 
+    /// <summary>Whether this leader withholds all heartbeats, because it needs the starved thread pool, even to resign.</summary>
+    public bool IsStarved
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Whether this member may coordinate: it has the cluster's bootstrap history, and other voters can reach it.</summary>
     public bool MayCampaign => _mayCampaign();
 

@@ -7,7 +7,7 @@ namespace Failover.Raft;
 /// <summary>
 /// Sends heartbeats twice per lower election timeout while this member leads, and starts campaigns when they are due. It uses a dedicated
 /// thread, so that neither thread pool starvation nor a slow driver makes a coordinator appear lost. It resigns if the driver or the disk
-/// hangs, or if no majority responds (docs/design/raft.md).
+/// hangs, if it needs the thread pool while that is starved, or if no majority responds (docs/design/raft.md).
 /// </summary>
 internal sealed class HeartbeatLoop(
     RaftNode node,
@@ -16,6 +16,7 @@ internal sealed class HeartbeatLoop(
     FatalError failure,
     HangWatch driver,
     HangWatch disk,
+    HangWatch threadPool,
     Func<bool> isReachable,
     QueuedLogger logger,
     TimeProvider time) : IAsyncDisposable
@@ -62,7 +63,7 @@ internal sealed class HeartbeatLoop(
     {
         while (!_isClosing)
         {
-            var wait = failure.HasOccurred || settings.Members.Count == 1 ? Timeout.InfiniteTimeSpan : node.Leads ? Lead() : Follow();
+            var wait = Act();
             var began = time.GetTimestamp();
             _wake.WaitOne(wait == Timeout.InfiniteTimeSpan ? Timeout.Infinite : (int)Math.Ceiling(wait.TotalMilliseconds));
             if (time.GetElapsedTime(began) > wait + settings.Timing.HeartbeatInterval)
@@ -73,30 +74,67 @@ internal sealed class HeartbeatLoop(
     }
 
     /// <returns>The delay until the next check.</returns>
-    private TimeSpan Lead()
+    private TimeSpan Act()
     {
-        if (WhyResign() is not { } reason)
+        if (failure.HasOccurred || settings.Members.Count == 1)
+        {
+            return Timeout.InfiniteTimeSpan;
+        }
+
+        if (node.Leads)
+        {
+            Lead();
+            return settings.Timing.HeartbeatInterval;
+        }
+
+        node.IsStarved = false;
+        return Follow();
+    }
+
+    private void Lead()
+    {
+        var reason = WhyResign();
+        node.IsStarved = reason == ResignationReason.ThreadPoolStarved;
+        if (reason is null)
         {
             node.SendHeartbeats();
         }
         else if (_resignation.IsCompleted)
         {
-            _resignation = ResignAsync(reason, reason == ResignationReason.DriverStalled ? driver.BusyFor : disk.BusyFor);
+            _resignation = ResignAsync(reason.Value);
         }
-
-        return settings.Timing.HeartbeatInterval;
     }
 
     private ResignationReason? WhyResign()
     {
-        // Replicate all entries before resigning. Otherwise only this member could be elected.
-        var (isDriverHung, isDiskHung) = (driver.IsHung() && node.Log.IsCommitted, disk.IsHung());
+        // Each of these measures the time between its calls, so all are called before any decision.
+        var isDriverHung = driver.IsHung();
+        var isDiskHung = disk.IsHung();
+        var isStarved = threadPool.IsHung();
         var silence = node.Log.Progress?.CountSilence(settings.Timing.HeartbeatInterval) ?? TimeSpan.Zero;
-        return isDriverHung ? ResignationReason.DriverStalled
-            : isDiskHung ? ResignationReason.DiskStalled
-            : timer.Timeouts.IsQuorumLost(silence) ? ResignationReason.NoMajority
-            : !isReachable() && node.Log.IsCommitted ? ResignationReason.Unreachable
-            : null;
+
+        // A member that can still replicate its entries does so before it resigns. Otherwise only this member could be elected.
+        if (isDriverHung && node.Log.IsCommitted)
+        {
+            return ResignationReason.DriverStalled;
+        }
+
+        if (isDiskHung)
+        {
+            return ResignationReason.DiskStalled;
+        }
+
+        if (isStarved)
+        {
+            return ResignationReason.ThreadPoolStarved;
+        }
+
+        if (timer.Timeouts.IsQuorumLost(silence))
+        {
+            return ResignationReason.NoMajority;
+        }
+
+        return !isReachable() && node.Log.IsCommitted ? ResignationReason.Unreachable : null;
     }
 
     /// <returns>The maximum delay until the next check.</returns>
@@ -118,8 +156,9 @@ internal sealed class HeartbeatLoop(
         return settings.Timing.HeartbeatInterval;
     }
 
-    private async Task ResignAsync(ResignationReason reason, TimeSpan busyFor)
+    private async Task ResignAsync(ResignationReason reason)
     {
+        var busyFor = reason == ResignationReason.DriverStalled ? driver.BusyFor : disk.BusyFor;
         try
         {
             var hasResigned = await Task
@@ -131,6 +170,11 @@ internal sealed class HeartbeatLoop(
             else if (hasResigned && reason == ResignationReason.DiskStalled)
             {
                 logger.Post(LogLevel.Warning, (log, _) => log.GaveUpOnDisk(settings.DataDirectory, busyFor));
+            }
+            else if (reason == ResignationReason.ThreadPoolStarved)
+            {
+                // Also if a successor was elected before the resignation could run, which is the usual case.
+                logger.Post(LogLevel.Warning, (log, _) => log.ResignedWhileStarved());
             }
         }
         catch (Exception)

@@ -8,7 +8,9 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
     private readonly Lock _lock = new();
     private readonly long _start = time.GetTimestamp();
     private readonly ReplicationProgress _progress = new(voters, raftTerm, TimeSpan.Zero);
-    private readonly List<(long After, TaskCompletionSource Confirmation)> _waiting = [];
+
+    /// <summary>In the order of their request numbers, so the first is always confirmed first.</summary>
+    private readonly Queue<(long After, TaskCompletionSource Confirmation)> _waiting = [];
 
     public long RaftTerm => raftTerm;
 
@@ -43,17 +45,25 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
 
     public bool OnResponse(string member, long request, RaftResponse response)
     {
-        using var scope = _lock.EnterScope();
-        var isCurrent = _progress.OnResponse(member, request, response, time.GetElapsedTime(_start));
-        if (_waiting.Count > 0)
+        bool isCurrent;
+        lock (_lock)
         {
-            _waiting.RemoveAll(waiting => _progress.IsConfirmedAfter(waiting.After) && waiting.Confirmation.TrySetResult());
+            isCurrent = _progress.OnResponse(member, request, response, time.GetElapsedTime(_start));
+        }
+
+        // Outside the lock, because a waiter continues on this thread.
+        while (TakeConfirmed() is { } confirmation)
+        {
+            confirmation.TrySetResult();
         }
 
         return isCurrent;
     }
 
-    /// <summary>Completes when a majority has responded to a request that was sent after this call.</summary>
+    /// <summary>
+    /// Completes when a majority has responded to a request that was sent after this call. The caller continues on the thread that read the
+    /// response, so that a renewal needs no pool thread, and must not block it.
+    /// </summary>
     public Task ConfirmAsync()
     {
         if (voters.Quorum == 1)
@@ -61,9 +71,9 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
             return Task.CompletedTask;
         }
 
-        var confirmation = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var confirmation = new TaskCompletionSource();
         using var scope = _lock.EnterScope();
-        _waiting.Add((_progress.LastRequest, confirmation));
+        _waiting.Enqueue((_progress.LastRequest, confirmation));
         return confirmation.Task;
     }
 
@@ -77,6 +87,12 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
     {
         using var scope = _lock.EnterScope();
         return _progress.LimitCommit(requested);
+    }
+
+    private TaskCompletionSource? TakeConfirmed()
+    {
+        using var scope = _lock.EnterScope();
+        return _waiting.TryPeek(out var first) && _progress.IsConfirmedAfter(first.After) ? _waiting.Dequeue().Confirmation : null;
     }
 
     private T Locked<T>(Func<ReplicationProgress, T> use)

@@ -23,4 +23,7 @@ internal enum ResignationReason
 
     /// <summary>The log was closed, for example because the voter set has changed.</summary>
     Closed,
+
+    /// <summary>The thread pool is starved, and an entry or a connection depends on it.</summary>
+    ThreadPoolStarved,
 }

@@ -45,6 +45,9 @@ internal sealed class FrameChannel : IFrameChannel
 
     public long VoterSetHash { get; init; }
 
+    /// <inheritdoc cref="Connection.LacksReaderThread" />
+    public bool LacksReaderThread => _connection.LacksReaderThread;
+
     public string? CloseReason => Volatile.Read(ref _closeReason);
 
     /// <summary>

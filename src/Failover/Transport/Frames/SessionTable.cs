@@ -21,6 +21,18 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
         }
     }
 
+    /// <inheritdoc cref="IRaftPort.LacksReaderThreads" />
+    public bool LacksReaderThreads
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _open.Any(open => open is { Value: not StreamKind.State, Key: FrameChannel { LacksReaderThread: true } });
+            }
+        }
+    }
+
     /// <summary>Creates and tracks a channel over a connection that has completed its handshake.</summary>
     /// <exception cref="IOException">The port is closed. The connection has been closed as well.</exception>
     public async ValueTask<IFrameChannel> CreateAsync(

@@ -50,6 +50,10 @@ internal sealed class TlsConnection : Connection
 
     public override Socket? Socket => _inner.Socket;
 
+    public override bool LacksReaderThread => _inner.LacksReaderThread;
+
+    public override void SetReaderPriority(ReaderPriority priority) => _inner.SetReaderPriority(priority);
+
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync().ConfigureAwait(false);

@@ -12,27 +12,22 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
 
     private readonly DnsCache _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
+    public ReaderThreads Readers { get; } = new();
+
     /// <summary>Connects to an endpoint. A name with several addresses counts as refused only if every address refuses.</summary>
     public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
-        new SocketConnection(await ConnectSocketAsync(endpoint, cancellationToken).ConfigureAwait(false));
+        new SocketConnection(await ConnectSocketAsync(endpoint, cancellationToken).ConfigureAwait(false), Readers, ReaderPriority.None);
+
+    /// <inheritdoc />
+    public async ValueTask<Connection> ConnectWithReaderThreadAsync(EndPoint endpoint, CancellationToken cancellationToken)
+    {
+        var socket = await ConnectSocketAsync(endpoint, SocketConnector.Blocking, cancellationToken).ConfigureAwait(false);
+        return new SocketConnection(socket, Readers, ReaderPriority.High);
+    }
 
     /// <summary>Connects as <see cref="ConnectAsync"/> does, and leaves reading to the caller.</summary>
-    public async ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, CancellationToken cancellationToken)
-    {
-        SocketException? failure = null;
-        foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
-        {
-            var (socket, error) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
-            if (socket is not null)
-            {
-                return socket;
-            }
-
-            failure = PreferNonRefusal(failure, error);
-        }
-
-        throw failure ?? new SocketException((int)SocketError.HostNotFound);
-    }
+    public ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
+        ConnectSocketAsync(endpoint, SocketConnector.Asynchronous, cancellationToken);
 
     public async Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken)
     {
@@ -70,7 +65,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
 
                 socket.Bind(address);
                 socket.Listen(Backlog);
-                return new TcpConnectionListener(socket);
+                return new TcpConnectionListener(socket, Readers);
             }
             catch (SocketException exception)
             {
@@ -99,13 +94,29 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     private static Task<IPAddress[]> LookUpAsync(DnsEndPoint name) =>
         Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, CancellationToken.None);
 
-    private async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
-        EndPoint configured, IPEndPoint[] group, CancellationToken cancellationToken)
+    private async ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, SocketConnector connector, CancellationToken cancellationToken)
+    {
+        SocketException? failure = null;
+        foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
+        {
+            var result = await TryConnectAsync(endpoint, group, connector, cancellationToken).ConfigureAwait(false);
+            if (result.Socket is { } socket)
+            {
+                return socket;
+            }
+
+            failure = SocketConnector.PreferNonRefusal(failure, result.Error);
+        }
+
+        throw failure ?? new SocketException((int)SocketError.HostNotFound);
+    }
+
+    private async Task<ConnectResult> TryConnectAsync(
+        EndPoint configured, IPEndPoint[] group, SocketConnector connector, CancellationToken cancellationToken)
     {
         try
         {
-            return await (group.Length == 1 ? TryConnectAsync(group[0], cancellationToken) : TryConnectAsync(group, cancellationToken))
-                .ConfigureAwait(false);
+            return await connector.TryConnectAsync(group, cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -115,86 +126,6 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
                 RecordResult(configured, silent, isExpectedPeer: false);
             }
 
-            throw;
-        }
-    }
-
-    /// <summary>Connects to all addresses concurrently, and keeps the first connection that succeeds.</summary>
-    private static async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
-        IPEndPoint[] addresses,
-        CancellationToken cancellationToken)
-    {
-        using var won = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Socket? first = null;
-        SocketException? failure = null;
-        await foreach (var attempt in Task.WhenEach(addresses.Select(address => TryConnectAsync(address, won.Token))).ConfigureAwait(false))
-        {
-            if (attempt.IsCanceled)
-            {
-                continue;
-            }
-
-            var (socket, error) = await attempt.ConfigureAwait(false);
-            failure = PreferNonRefusal(failure, error);
-            if (first is null && socket is not null)
-            {
-                first = socket;
-                await won.CancelAsync().ConfigureAwait(false);
-            }
-            else
-            {
-                socket?.Dispose();
-            }
-        }
-
-        if (first is null)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-        }
-
-        return (first, failure);
-    }
-
-    /// <summary>Prefers any other error to "connection refused", which may be reported only if every address refuses.</summary>
-    private static SocketException? PreferNonRefusal(SocketException? one, SocketException? other) =>
-        one is null || (other is not null && one.SocketErrorCode == SocketError.ConnectionRefused) ? other : one;
-
-    /// <summary>
-    /// Returns the socket or the error. The error is not thrown, because exceptions are slow and failover waits for this result.
-    /// </summary>
-    private static async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
-        IPEndPoint address,
-        CancellationToken cancellationToken)
-    {
-        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            SocketTuning.Configure(socket);
-            SocketTuning.ReportRefusalAtOnce(socket);
-            var connecting = socket.ConnectAsync(address, cancellationToken).AsTask();
-            await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            var error = connecting.Exception?.InnerException as SocketException;
-            if (error is null)
-            {
-                await connecting.ConfigureAwait(false); // Throws if it was cancelled.
-
-                // If nothing listens on a port, a socket that is assigned the same ephemeral port can connect to itself.
-                error = Equals(socket.LocalEndPoint, socket.RemoteEndPoint)
-                    ? new SocketException((int)SocketError.ConnectionRefused)
-                    : null;
-            }
-
-            if (error is null)
-            {
-                return (socket, null);
-            }
-
-            socket.Close(timeout: 0);
-            return (null, error);
-        }
-        catch
-        {
-            socket.Close(timeout: 0);
             throw;
         }
     }

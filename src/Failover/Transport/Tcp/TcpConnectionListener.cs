@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace Failover.Transport;
 
 /// <summary>A listening TCP socket.</summary>
-internal sealed class TcpConnectionListener(Socket socket) : IConnectionListener
+internal sealed class TcpConnectionListener(Socket socket, ReaderThreads readers) : IConnectionListener
 {
     private volatile bool _closed;
 
@@ -45,12 +45,12 @@ internal sealed class TcpConnectionListener(Socket socket) : IConnectionListener
     }
 
     /// <summary>Returns null if the connection has already closed.</summary>
-    private static SocketConnection? TryTake(Socket accepted)
+    private SocketConnection? TryTake(Socket accepted)
     {
         try
         {
             SocketTuning.Configure(accepted);
-            return new SocketConnection(accepted);
+            return new SocketConnection(accepted, readers, ReaderPriority.Undecided);
         }
         catch (SocketException)
         {

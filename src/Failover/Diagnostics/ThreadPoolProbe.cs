@@ -1,4 +1,4 @@
-namespace Failover.Leases;
+namespace Failover.Diagnostics;
 
 /// <summary>An empty work item that measures how long it waits in the thread pool's queue. Thread-safe.</summary>
 internal sealed class ThreadPoolProbe : IThreadPoolWorkItem
@@ -15,6 +15,9 @@ internal sealed class ThreadPoolProbe : IThreadPoolWorkItem
     }
 
     public bool HasRun => Volatile.Read(ref _ranAt) != long.MaxValue;
+
+    /// <summary>When it was queued, on the provider's monotonic clock.</summary>
+    public TimeSpan QueuedAt => _time.GetElapsedTime(0, _queuedAt);
 
     /// <summary>How long it has waited so far.</summary>
     public TimeSpan Delay => _time.GetElapsedTime(_queuedAt, Math.Min(Volatile.Read(ref _ranAt), _time.GetTimestamp()));

@@ -1,0 +1,119 @@
+using System.Buffers;
+using System.Net;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>Connections that leases depend on are read on a bounded number of dedicated threads.</summary>
+public sealed class ReaderThreadTests : IAsyncLifetime
+{
+    private readonly TcpClusterNetwork _server = new(TimeProvider.System);
+    private readonly TcpClusterNetwork _client = new(TimeProvider.System);
+    private readonly List<Connection> _connections = [];
+    private IConnectionListener _listener = null!;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _listener = await _server.BindAsync(new IPEndPoint(IPAddress.Loopback, 0), Token);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var connection in _connections)
+        {
+            await connection.DisposeAsync();
+        }
+
+        await _listener.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Both_ends_continue_on_a_reader_thread(bool isByName)
+    {
+        var address = isByName ? new DnsEndPoint("localhost", ((IPEndPoint)_listener.EndPoint).Port) : _listener.EndPoint;
+        var outbound = await _client.ConnectWithReaderThreadAsync(address, Token);
+        var accepted = (await _listener.AcceptAsync(Token))!;
+        _connections.AddRange([outbound, accepted]);
+        accepted.SetReaderPriority(ReaderPriority.Normal);
+
+        Assert.False(await IsReadOnThreadPoolAsync(outbound, accepted));
+        Assert.False(await IsReadOnThreadPoolAsync(accepted, outbound));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Closing_ends_the_thread_and_does_not_look_like_the_close_of_the_peer(bool aborts)
+    {
+        var (outbound, accepted) = await ConnectAsync(ReaderPriority.Normal);
+        await IsReadOnThreadPoolAsync(outbound, accepted);
+
+        await Task.Run(aborts ? () => accepted.Abort() : accepted.Dispose, Token).SoonAsync();
+
+        await Assert.ThrowsAsync<ClosedLocallyException>(async () => await accepted.Input.ReadAsync(Token));
+        await Eventually.TrueAsync(() => _server.Readers.Count == 0);
+    }
+
+    [Fact]
+    public async Task A_connection_that_needs_no_thread_gives_it_up_without_receiving_anything()
+    {
+        var (outbound, accepted) = await ConnectAsync(ReaderPriority.None);
+
+        await Eventually.TrueAsync(() => _server.Readers.Count == 0);
+        Assert.True(accepted.LacksReaderThread);
+        await IsReadOnThreadPoolAsync(outbound, accepted);
+    }
+
+    [Fact]
+    public async Task Beyond_the_limit_a_session_uses_the_pool_until_a_thread_is_free_but_Raft_gets_a_thread()
+    {
+        for (var i = 0; i < ReaderThreads.MaxShared; i++)
+        {
+            await ConnectAsync(ReaderPriority.Normal);
+        }
+
+        var session = await ConnectAsync(ReaderPriority.Normal);
+        var raft = await ConnectAsync(ReaderPriority.High);
+
+        // As after a handshake, the priority applies from the next read.
+        await IsReadOnThreadPoolAsync(raft.Outbound, raft.Accepted);
+        await Eventually.TrueAsync(() => !raft.Accepted.LacksReaderThread);
+        Assert.False(await IsReadOnThreadPoolAsync(raft.Outbound, raft.Accepted));
+        await IsReadOnThreadPoolAsync(session.Outbound, session.Accepted);
+        Assert.True(session.Accepted.LacksReaderThread);
+
+        raft.Outbound.Abort();
+        _connections[0].Abort();
+        await Eventually.TrueAsync(() => _server.Readers.Count < ReaderThreads.MaxShared);
+        await IsReadOnThreadPoolAsync(session.Outbound, session.Accepted);
+        await Eventually.TrueAsync(() => !session.Accepted.LacksReaderThread);
+    }
+
+    /// <summary>Sends one byte to a waiting reader, and returns where the reader continues.</summary>
+    private static async Task<bool> IsReadOnThreadPoolAsync(Connection sender, Connection receiver)
+    {
+        var reading = ReadAsync();
+        await sender.WriteAsync(new byte[] { 7 }, Token);
+        return await reading.SoonAsync();
+
+        async Task<bool> ReadAsync()
+        {
+            var read = await receiver.Input.ReadAsync(Token).ConfigureAwait(false);
+            var isOnThreadPool = Thread.CurrentThread.IsThreadPoolThread;
+            Assert.Equal([7], read.Buffer.ToArray());
+            receiver.Input.AdvanceTo(read.Buffer.End);
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            return isOnThreadPool;
+        }
+    }
+
+    private async Task<(Connection Outbound, Connection Accepted)> ConnectAsync(ReaderPriority priority)
+    {
+        var outbound = await _client.ConnectAsync(_listener.EndPoint, Token);
+        var accepted = (await _listener.AcceptAsync(Token))!;
+        accepted.SetReaderPriority(priority);
+        _connections.AddRange([outbound, accepted]);
+        return (outbound, accepted);
+    }
+}
