@@ -20,7 +20,7 @@ public sealed class ValidationTests
     [InlineData("ConfirmTimeout", "00:00:00", "must be from 1 ms to 00:05:00.")]
     [InlineData("ShutdownHandOverTimeout", "-00:00:01", "must be from 0 ms to 01:00:00.")]
     [InlineData("UnhealthyGracePeriod", "02:00:00", "must be from 0 ms to 01:00:00.")]
-    [InlineData("MaxThreadPoolDelay", "02:00:00", "to 01:00:00.")]
+    [InlineData("MaxThreadPoolDelay", "02:00:00", "must be from 0 ms to 01:00:00.")]
     [InlineData("HealthCheckInterval", "00:00:00.001", "must be from 10 ms to 01:00:00.")]
     [InlineData("Quarantine:AfterResignation", "2.00:00:00", "must be from 0 ms to 1.00:00:00.")]
     [InlineData("Quarantine:AfterServiceFailure", "-00:00:01", "must be from 0 ms to 1.00:00:00.")]
