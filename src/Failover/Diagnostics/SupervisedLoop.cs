@@ -110,7 +110,8 @@ internal sealed class SupervisedLoop(string name, Func<CancellationToken, Task> 
         }
 
         // Setting the period restarts it.
-        if (Interval!() is var interval && interval != ticks.Period)
+        var interval = Interval!();
+        if (interval != ticks.Period)
         {
             ticks.Period = interval;
         }

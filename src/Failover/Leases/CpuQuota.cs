@@ -28,7 +28,11 @@ internal sealed record CpuQuota(double Cores, string StatisticsFile)
         var words = Words(StatisticsFile);
         return TimeSpan.FromMicroseconds(NumberAfter("throttled_usec") ?? (NumberAfter("throttled_time") / 1_000) ?? 0);
 
-        long? NumberAfter(string key) => Array.IndexOf(words, key) is >= 0 and var index ? Number(words, index + 1) : null;
+        long? NumberAfter(string key)
+        {
+            var index = Array.IndexOf(words, key);
+            return index >= 0 ? Number(words, index + 1) : null;
+        }
     }
 
     /// <summary>Includes the root, because a container may see its own group there and the host's path in the list.</summary>

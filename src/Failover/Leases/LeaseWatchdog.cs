@@ -67,16 +67,28 @@ internal sealed class LeaseWatchdog : IDisposable
     /// <param name="onExpired">
     /// Called on the watchdog thread if the lease expires, but not if it is ended explicitly. Must not block.
     /// </param>
-    public void Watch(SessionLease lease, Action onExpired) =>
-        Watch(
-            () => lease.IsEndNotified ? null : lease.IsValid ? lease.ExpiresAt : long.MinValue,
-            () =>
+    public void Watch(SessionLease lease, Action onExpired)
+    {
+        Watch(FindDeadline, Expire);
+
+        long? FindDeadline()
+        {
+            if (lease.IsEndNotified)
             {
-                if (lease.NotifyEnded(SessionEndText.LeaseExpired))
-                {
-                    onExpired();
-                }
-            });
+                return null;
+            }
+
+            return lease.IsValid ? lease.ExpiresAt : long.MinValue;
+        }
+
+        void Expire()
+        {
+            if (lease.NotifyEnded(SessionEndText.LeaseExpired))
+            {
+                onExpired();
+            }
+        }
+    }
 
     /// <summary>Invokes a callback once, on the watchdog thread, when a movable deadline is reached.</summary>
     /// <param name="due">Returns the deadline's current timestamp, or null to stop watching it.</param>
@@ -179,7 +191,11 @@ internal sealed class LeaseWatchdog : IDisposable
                 }
 
                 var remaining = _timeProvider.GetElapsedTime(now, timestamp);
-                wait = remaining >= wait ? wait : remaining > MinWait ? remaining : MinWait;
+                if (remaining < wait)
+                {
+                    wait = remaining > MinWait ? remaining : MinWait;
+                }
+
                 return false;
             });
 

@@ -93,7 +93,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
 
     /// <summary>Returns a non-voting member's listening address. The host is taken from the connection, never from the request.</summary>
     private static string? FindEndPoint(HandshakeRequest request, Connection connection) =>
-        request.JoinedPort is > 0 and var port && connection.RemoteEndPoint is IPEndPoint { Address: var address }
-            ? Route.Describe(new IPEndPoint(address, port))
+        request.JoinedPort is > 0 && connection.RemoteEndPoint is IPEndPoint { Address: var address }
+            ? Route.Describe(new IPEndPoint(address, request.JoinedPort.Value))
             : null;
 }

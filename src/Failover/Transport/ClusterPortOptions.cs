@@ -84,7 +84,12 @@ internal sealed record ClusterPortOptions
     /// <summary>The protocol versions to offer. Default: all that this build supports and that the data format allows.</summary>
     public ProtocolVersions Versions
     {
-        get => FindFormat() is > DataFormat.WithVoterSet and var format ? ProtocolVersions.For(format) : field;
+        get
+        {
+            var format = FindFormat();
+            return format > DataFormat.WithVoterSet ? ProtocolVersions.For(format) : field;
+        }
+
         init;
     } = ProtocolVersions.Current;
 

@@ -211,12 +211,14 @@ internal sealed class PortListener : IAsyncDisposable
                 throw new HandshakeException("a membership change is in progress", ResponseCode.NotServing);
             }
 
-            if (sender == SenderCheckResult.Verified
-                && await _epochs.ReceiveAsync(request.Sender.Member, HistoryRules.Filter(request.Epochs, history)).ConfigureAwait(false)
-                    is not EpochVerdict.Accepted and var verdict
-                && request.Kind != StreamKind.Probe)
+            if (sender == SenderCheckResult.Verified)
             {
-                throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
+                var received = HistoryRules.Filter(request.Epochs, history);
+                var verdict = await _epochs.ReceiveAsync(request.Sender.Member, received).ConfigureAwait(false);
+                if (verdict != EpochVerdict.Accepted && request.Kind != StreamKind.Probe)
+                {
+                    throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
+                }
             }
 
             code = code == ResponseCode.Accepted && request.Kind == StreamKind.Raft ? HandshakeRules.Judge(sender) : code;

@@ -48,12 +48,16 @@ internal static class CommitCheck
     /// <summary>Returns the last position of the leader's log up to the index that the request shows, or null.</summary>
     private static LogPosition? FindLatest(RaftRequest request, long index) => request switch
     {
-        RaftRequest.Append append when append.PrecedingIndex <= index =>
-            (int)Math.Min(index - append.PrecedingIndex, append.Entries.Count) is > 0 and var count
-                ? new LogPosition(append.PrecedingIndex + count, append.Entries[count - 1].Term)
-                : new LogPosition(append.PrecedingIndex, append.PrecedingTerm),
+        RaftRequest.Append append when append.PrecedingIndex <= index => FindLatestEntry(append, index),
         RaftRequest.Install install when SnapshotFormat.TryDecode(install.Snapshot, out var position, out _) && position.Index <= index =>
             position,
         _ => null,
     };
+
+    private static LogPosition FindLatestEntry(RaftRequest.Append append, long index)
+    {
+        var count = (int)Math.Min(index - append.PrecedingIndex, append.Entries.Count);
+        var raftTerm = count > 0 ? append.Entries[count - 1].Term : append.PrecedingTerm;
+        return new LogPosition(append.PrecedingIndex + count, raftTerm);
+    }
 }

@@ -336,12 +336,16 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         StateChanged?.Invoke();
     }
 
-    private void OnLeadershipEnded(ProgressTracker progress) => Trace.OnLeadershipEnded(
-        progress.RaftTerm,
-        progress.TimeSinceQuorum,
-        Log.RaftTerm > progress.RaftTerm ? ResignationReason.LaterTerm
-        : LifecycleToken.IsCancellationRequested ? ResignationReason.Closed
-        : ResignationReason.Unknown);
+    private void OnLeadershipEnded(ProgressTracker progress)
+    {
+        var reason = LifecycleToken.IsCancellationRequested ? ResignationReason.Closed : ResignationReason.Unknown;
+        if (Log.RaftTerm > progress.RaftTerm)
+        {
+            reason = ResignationReason.LaterTerm;
+        }
+
+        Trace.OnLeadershipEnded(progress.RaftTerm, progress.TimeSinceQuorum, reason);
+    }
 
     private async Task<RaftResponse> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
     {

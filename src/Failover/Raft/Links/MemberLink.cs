@@ -64,7 +64,14 @@ internal sealed class MemberLink : IAsyncDisposable
         new(Math.Max(2 * _settings.Timing.ConnectTimeout.Ticks, Math.Min(8 * RoundTrip.Ticks, 2 * MaxConnectTime.Ticks)));
 
     /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
-    private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
+    private bool IsSilent
+    {
+        get
+        {
+            var since = Volatile.Read(ref _waitingSince);
+            return since != 0 && _time.GetElapsedTime(since) > Limit;
+        }
+    }
 
     /// <summary>
     /// Sends a request and waits for the response. The limit excludes the round trip; null waits while the peer is responsive, up to the
@@ -106,8 +113,8 @@ internal sealed class MemberLink : IAsyncDisposable
     }
 
     /// <summary>
-    /// Measures the round trip again if it is old, or long enough to affect the timeouts. Between two followers no heartbeat does, and the
-    /// first estimate includes the handshake and the JIT.
+    /// Measures the round trip again if it is old, or long enough to affect the timeouts. Two followers exchange no heartbeats that
+    /// would measure it, and the first estimate includes the handshake and the JIT.
     /// </summary>
     public void RefreshRoundTrip()
     {
@@ -150,7 +157,14 @@ internal sealed class MemberLink : IAsyncDisposable
         var response = new TaskCompletionSource<RaftResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
         var isSent = TrySend(connection, kind, number, piece, received =>
         {
-            _ = received is { } value ? response.TrySetResult(value) : response.TrySetException(Ended());
+            if (received is { } value)
+            {
+                response.TrySetResult(value);
+            }
+            else
+            {
+                response.TrySetException(Ended());
+            }
         });
         if (!isSent)
         {

@@ -60,11 +60,7 @@ internal sealed class ElectionTrace(VoterSet voters, QueuedLogger queue, TimePro
         queue.Post(LogLevel.Debug, (log, at) =>
         {
             string[] grantedBy = [voters.Self, .. counted.Where(each => each.Result == VoteResult.Granted).Select(each => each.Voter)];
-            var responded = 1 + counted.Count(each => each.Result is not (VoteResult.Unreachable or VoteResult.NoResponse));
-            var outcome = grantedBy.Length >= voters.Quorum ? "Won"
-                : counted.Any(each => each.Result == VoteResult.StaleTerm) ? "LaterTerm"
-                : responded < voters.Quorum ? "NoMajority"
-                : "Denied";
+            var outcome = grantedBy.Length >= voters.Quorum ? "Won" : DescribeDefeat([.. counted.Select(each => each.Result)]);
             var names = string.Join(", ", grantedBy);
             log.RoundEnded(RoundOf(vote), vote.RaftTerm, outcome, grantedBy.Length, voters.Quorum, names, at);
         });
@@ -96,9 +92,25 @@ internal sealed class ElectionTrace(VoterSet voters, QueuedLogger queue, TimePro
     public void OnLeadershipEnded(long raftTerm, TimeSpan sinceQuorum, ResignationReason otherwise)
     {
         Update(contact => contact.RaftTerm == raftTerm ? contact with { At = time.GetTimestamp() } : contact);
-        var reason = _resignation is not ResignationReason.Unknown and var own ? own : otherwise;
+        var reason = _resignation;
+        if (reason == ResignationReason.Unknown)
+        {
+            reason = otherwise;
+        }
+
         var level = Severity.OfRoutine(isExpected: reason is ResignationReason.Requested or ResignationReason.Closed);
         queue.Post(level, (log, at) => log.CoordinationEnded(level, raftTerm, reason, Ms(sinceQuorum), at));
+    }
+
+    private string DescribeDefeat(VoteResult[] others)
+    {
+        if (others.Contains(VoteResult.StaleTerm))
+        {
+            return "LaterTerm";
+        }
+
+        var responded = 1 + others.Count(result => result is not (VoteResult.Unreachable or VoteResult.NoResponse));
+        return responded < voters.Quorum ? "NoMajority" : "Denied";
     }
 
     private static string RoundOf(RaftRequest.Vote vote) => vote.IsPreVote ? "PreVote" : "Vote";

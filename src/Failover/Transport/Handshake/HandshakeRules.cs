@@ -15,9 +15,8 @@ internal static class HandshakeRules
         if (!voters.HasVote)
         {
             // Voters use probes and idle connections to check that this process is alive (rule 6).
-            return !IsForThisMember(request, options) ? ResponseCode.WrongTarget
-                : request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options) ? ResponseCode.Accepted
-                : ResponseCode.NotServing;
+            var isServed = request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options);
+            return JudgeTarget(request, options, isServed);
         }
 
         if (request.JoinedPort is not null)
@@ -28,9 +27,7 @@ internal static class HandshakeRules
         if (IsForState(request, options) || request.Generation != voters.Generation)
         {
             // One side may not know the newer voter set yet. It learns that set by requesting the state.
-            return !IsForThisMember(request, options) ? ResponseCode.WrongTarget
-                : request.Kind is StreamKind.Probe or StreamKind.State ? ResponseCode.Accepted
-                : ResponseCode.NotServing;
+            return JudgeTarget(request, options, isServed: request.Kind is StreamKind.Probe or StreamKind.State);
         }
 
         if (!voters.Members.ContainsKey(request.Sender.Member))
@@ -67,20 +64,34 @@ internal static class HandshakeRules
     private static bool MayBeNewVoter(HandshakeRequest request, VoterConfiguration voters) =>
         request.Generation != VoterConfiguration.NoGeneration && request.Generation < voters.Generation;
 
-    private static bool IsForThisMember(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
+    private static ResponseCode JudgeTarget(HandshakeRequest request, ClusterPortOptions options, bool isServed)
+    {
+        if (request.Target != options.Self && request.Target != HandshakeRequest.AnyMember)
+        {
+            return ResponseCode.WrongTarget;
+        }
+
+        return isServed ? ResponseCode.Accepted : ResponseCode.NotServing;
+    }
 
     private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) =>
         request.Kind == StreamKind.State && options.ServesState;
 
     /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
-    private static ResponseCode JudgeNonVoter(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
-        request.Generation > voters.Generation && !ChecksState(request) ? ResponseCode.NotServing
-        : voters.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
-            ? MayBeNewVoter(request, voters) ? ResponseCode.NotServing : ResponseCode.DuplicateMember
-        : !IsForThisMember(request, options) ? ResponseCode.WrongTarget
-        : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? ResponseCode.Accepted
-        : ResponseCode.NotServing;
+    private static ResponseCode JudgeNonVoter(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters)
+    {
+        if (request.Generation > voters.Generation && !ChecksState(request))
+        {
+            return ResponseCode.NotServing;
+        }
+
+        if (voters.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request))
+        {
+            return MayBeNewVoter(request, voters) ? ResponseCode.NotServing : ResponseCode.DuplicateMember;
+        }
+
+        return JudgeTarget(request, options, isServed: request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe);
+    }
 
     /// <summary>Raft counts votes by name, so only the process at a member's configured address may vote as that member.</summary>
     public static ResponseCode Judge(SenderCheckResult sender) => sender switch

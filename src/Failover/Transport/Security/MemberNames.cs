@@ -48,10 +48,15 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
 
     /// <summary>Returns why a certificate does not identify the target of an outbound connection, or null if it does.</summary>
     /// <remarks>The target is a member's name, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</remarks>
-    public string? FindProblem(X509Certificate2 certificate, string target, EndPoint address) =>
-        target == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
-        : IsVoter(target) ? FindProblem(certificate, target)
-        : FindNonVoterProblem(certificate, target);
+    public string? FindProblem(X509Certificate2 certificate, string target, EndPoint address)
+    {
+        if (target == HandshakeRequest.AnyMember)
+        {
+            return FindProblemOfAny(certificate, address);
+        }
+
+        return IsVoter(target) ? FindProblem(certificate, target) : FindNonVoterProblem(certificate, target);
+    }
 
     /// <summary>Returns a function that explains why other members would reject a member's certificate, or returns null.</summary>
     /// <param name="member">The member's name.</param>
