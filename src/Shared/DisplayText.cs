@@ -16,8 +16,15 @@ internal static class DisplayText
 
     /// <summary>Rewords a recorded text. Any other text is returned unchanged.</summary>
     [return: NotNullIfNotNull(nameof(recorded))]
-    public static string? Of(string? recorded) =>
-        recorded is null ? null : recorded.EndsWith('.') ? $"{Reword(recorded[..^1], MaxDepth)}." : Reword(recorded, MaxDepth);
+    public static string? Of(string? recorded)
+    {
+        if (recorded is null)
+        {
+            return null;
+        }
+
+        return recorded.EndsWith('.') ? $"{Reword(recorded[..^1], MaxDepth)}." : Reword(recorded, MaxDepth);
+    }
 
     /// <summary>Rewords a message for an operator, and shows the keys of the elections in it. Logs keep the stored names.</summary>
     [return: NotNullIfNotNull(nameof(recorded))]

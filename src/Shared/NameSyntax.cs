@@ -24,6 +24,9 @@ internal static class NameSyntax
     public static string AllOf(string group) => $"{group}{GroupSeparator}*";
 
     /// <summary>Returns the group in an election's name, or null if the election belongs to none.</summary>
-    public static string? GroupOf(string election) =>
-        election.IndexOf(GroupSeparator, StringComparison.Ordinal) is > 0 and var end ? election[..end] : null;
+    public static string? GroupOf(string election)
+    {
+        var end = election.IndexOf(GroupSeparator, StringComparison.Ordinal);
+        return end > 0 ? election[..end] : null;
+    }
 }

@@ -38,9 +38,25 @@ internal sealed class OperatorDecisions(ImmutableQueue<AuditRecord> bulk, Immuta
             return this;
         }
 
-        var (nextBulk, nextOthers) = IsBulk(record) ? (bulk.Enqueue(record), others) : (bulk, others.Enqueue(record));
-        return count < Capacity ? new OperatorDecisions(nextBulk, nextOthers, count + 1)
-            : nextBulk.IsEmpty ? new OperatorDecisions(nextBulk, nextOthers.Dequeue(), count)
+        var nextBulk = bulk;
+        var nextOthers = others;
+        if (IsBulk(record))
+        {
+            nextBulk = bulk.Enqueue(record);
+        }
+        else
+        {
+            nextOthers = others.Enqueue(record);
+        }
+
+        if (count < Capacity)
+        {
+            return new OperatorDecisions(nextBulk, nextOthers, count + 1);
+        }
+
+        // At capacity, the records of bulk commands are dropped first.
+        return nextBulk.IsEmpty
+            ? new OperatorDecisions(nextBulk, nextOthers.Dequeue(), count)
             : new OperatorDecisions(nextBulk.Dequeue(), nextOthers, count);
     }
 

@@ -75,12 +75,18 @@ public sealed record ElectionKey
         var name = new StringBuilder();
         foreach (var value in bytes[..written])
         {
-            _ = (char)value is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '.'
-                ? name.Append((char)value)
-                : name.Append(CultureInfo.InvariantCulture, $"_{value:x2}");
+            if ((char)value is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '.')
+            {
+                name.Append((char)value);
+            }
+            else
+            {
+                name.Append(CultureInfo.InvariantCulture, $"_{value:x2}");
+            }
         }
 
-        return name.Length <= maxLength && name.ToString() is var escaped && NameSyntax.IsValid(escaped)
+        var escaped = name.ToString();
+        return escaped.Length <= maxLength && NameSyntax.IsValid(escaped)
             ? escaped
             : $"__{Convert.ToHexStringLower(SHA256.HashData(bytes[..written]))}";
     }

@@ -58,21 +58,42 @@ public sealed record PartitionSet
     }
 
     /// <summary>Returns why a set cannot have this name and count, or null.</summary>
-    internal static string? FindProblem(string name, int count) =>
-        name.Length > MaxNameLength || !NameSyntax.IsValid(name)
-            ? $"'{name}' is not a valid name for a partition set. Use 1 to {MaxNameLength} letters, digits, '-', '_' or '.'."
-        : count is < 1 or > MaxCount
-            ? $"The partition set '{name}' cannot have {count} partitions. Use 1 to {MaxCount}; a few per member are usually enough."
-        : null;
+    internal static string? FindProblem(string name, int count)
+    {
+        if (name.Length > MaxNameLength || !NameSyntax.IsValid(name))
+        {
+            return $"'{name}' is not a valid name for a partition set. Use 1 to {MaxNameLength} letters, digits, '-', '_' or '.'.";
+        }
+
+        if (count is < 1 or > MaxCount)
+        {
+            return $"The partition set '{name}' cannot have {count} partitions. Use 1 to {MaxCount}; a few per member are usually enough.";
+        }
+
+        return null;
+    }
 
     /// <summary>Returns the partition of one of the sets that has the specified election, or null.</summary>
-    internal static PartitionInfo? Find(IReadOnlyDictionary<string, PartitionSet> sets, string election) =>
-        sets.Count > 0
-        && election.LastIndexOf('.') is > 0 and var dot
-        && sets.TryGetValue(election[..dot], out var set)
-        && election.AsSpan(dot + 1) is not ['0', _, ..] and var digits
-        && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var index)
-        && index < set.Count
-            ? set[index]
-            : null;
+    internal static PartitionInfo? Find(IReadOnlyDictionary<string, PartitionSet> sets, string election)
+    {
+        if (sets.Count == 0)
+        {
+            return null;
+        }
+
+        var dot = election.LastIndexOf('.');
+        if (dot <= 0 || !sets.TryGetValue(election[..dot], out var set))
+        {
+            return null;
+        }
+
+        var digits = election.AsSpan(dot + 1);
+        var hasLeadingZero = digits is ['0', _, ..];
+        if (hasLeadingZero || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
+        {
+            return null;
+        }
+
+        return index < set.Count ? set[index] : null;
+    }
 }

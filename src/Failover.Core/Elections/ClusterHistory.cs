@@ -44,10 +44,20 @@ internal readonly record struct ClusterHistory(long Root, long Floor, long Id)
     public bool Supersedes(ClusterHistory other) => IsRelatedTo(other) && (Floor, Id).CompareTo((other.Floor, other.Id)) > 0;
 
     /// <summary>Members work together only within one history.</summary>
-    public HistoryVerdict Compare(ClusterHistory peer) =>
-        this == peer ? HistoryVerdict.Compatible
-        : !IsRelatedTo(peer) ? HistoryVerdict.Unrelated
-        : Supersedes(peer) ? HistoryVerdict.Older : HistoryVerdict.Newer;
+    public HistoryVerdict Compare(ClusterHistory peer)
+    {
+        if (this == peer)
+        {
+            return HistoryVerdict.Compatible;
+        }
+
+        if (!IsRelatedTo(peer))
+        {
+            return HistoryVerdict.Unrelated;
+        }
+
+        return Supersedes(peer) ? HistoryVerdict.Older : HistoryVerdict.Newer;
+    }
 
     private static long Hash(string text) => BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

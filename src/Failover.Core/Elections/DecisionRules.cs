@@ -128,21 +128,36 @@ internal static class DecisionRules
     /// Describes an election's current state for a command that arrived late. The text is also recorded, so it must not change
     /// (docs/design/storage.md).
     /// </summary>
-    public static string Describe(ElectionState election) => election.Leader is { } leader
-        ? $"{leader.Member} leads in term {election.Term}"
-        : election.Request is { } request
+    public static string Describe(ElectionState election)
+    {
+        if (election.Leader is { } leader)
+        {
+            return $"{leader.Member} leads in term {election.Term}";
+        }
+
+        return election.Request is { } request
             ? $"vacant after term {election.Term}, with request {request.Number} open in revision {request.Revision}"
             : $"vacant after term {election.Term}";
+    }
 
     private static string? WhyApprovalIsInvalid(
         Transition transition,
         ElectionState election,
         PromotionRequest request,
-        Command.ApproveRequest command) =>
-        !command.By.IsOperator ? "only an operator approves"
-        : request.Approvals.Any(approval => approval.By.Actor == command.By.Actor)
-            ? $"{command.By.Actor} has approved revision {request.Revision} already; another operator must"
-        : ElectionRules.FindObstacle(transition, election, command.Candidate, command.Force);
+        Command.ApproveRequest command)
+    {
+        if (!command.By.IsOperator)
+        {
+            return "only an operator approves";
+        }
+
+        if (request.Approvals.Any(approval => approval.By.Actor == command.By.Actor))
+        {
+            return $"{command.By.Actor} has approved revision {request.Revision} already; another operator must";
+        }
+
+        return ElectionRules.FindObstacle(transition, election, command.Candidate, command.Force);
+    }
 
     private static (ElectionState, PromotionRequest)? Find(
         Transition transition,

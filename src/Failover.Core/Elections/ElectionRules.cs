@@ -99,7 +99,7 @@ internal static class ElectionRules
             PassedOver = [],
             RecentTerms = counts && election.Term > 0 ? election.RecentTerms.Add(term) : election.RecentTerms,
             IsForced = force,
-            ChosenBy = election.HandOver is { IsRoutine: true } ? election.ChosenBy : by is { IsOperator: true } ? by.Actor : null,
+            ChosenBy = ChooserOf(election, by),
         });
         transition.Emit(new ClusterEvent.Promoted(election.Name, term, session.Id, election.Cause, transition.At, vacancy)
         {
@@ -171,10 +171,26 @@ internal static class ElectionRules
         };
     }
 
-    private static string HowClosed(PromotionRequest request, SessionId leader, OperatorNote? by) =>
-        by is not null ? request.Approvals.Any(approval => approval.By.Key == by.Key) ? "approved" : "promoted by an operator"
-        : request.IsTimedOut && request.Candidate == leader ? "timed out"
-        : "promoted by its policy";
+    /// <summary>Returns the operator who chose the new leader, or null. A routine handover keeps the previous choice.</summary>
+    private static string? ChooserOf(ElectionState election, OperatorNote? by)
+    {
+        if (election.HandOver is { IsRoutine: true })
+        {
+            return election.ChosenBy;
+        }
+
+        return by is { IsOperator: true } ? by.Actor : null;
+    }
+
+    private static string HowClosed(PromotionRequest request, SessionId leader, OperatorNote? by)
+    {
+        if (by is not null)
+        {
+            return request.Approvals.Any(approval => approval.By.Key == by.Key) ? "approved" : "promoted by an operator";
+        }
+
+        return request.IsTimedOut && request.Candidate == leader ? "timed out" : "promoted by its policy";
+    }
 
     private static ElectionState Quarantine(
         ElectionState election, string member, VacancyCause cause, int milliseconds, string? reason = null) => milliseconds > 0

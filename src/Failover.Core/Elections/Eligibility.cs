@@ -39,11 +39,22 @@ internal static class Eligibility
             return new Ineligibility(unavailable);
         }
 
-        return session.Unfit is { } unfit ? new Ineligibility(IneligibilityReason.Unfit, unfit)
-            : state.Members[member].Drained is { } by ? new Ineligibility(IneligibilityReason.Drained, by.Actor)
-            : election.Quarantined.TryGetValue(member, out var quarantine)
-                ? new Ineligibility(IneligibilityReason.Quarantined, quarantine.Reason) { Cause = quarantine.Cause }
-            : null;
+        if (session.Unfit is { } unfit)
+        {
+            return new Ineligibility(IneligibilityReason.Unfit, unfit);
+        }
+
+        if (state.Members[member].Drained is { } by)
+        {
+            return new Ineligibility(IneligibilityReason.Drained, by.Actor);
+        }
+
+        if (election.Quarantined.TryGetValue(member, out var quarantine))
+        {
+            return new Ineligibility(IneligibilityReason.Quarantined, quarantine.Reason) { Cause = quarantine.Cause };
+        }
+
+        return null;
     }
 
     private static IneligibilityReason? WhyUnavailable(SessionState session, Candidate candidate, ICandidateTracker tracker) =>

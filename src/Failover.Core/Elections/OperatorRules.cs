@@ -245,8 +245,14 @@ internal static class OperatorRules
         return message;
     }
 
-    private static string Describe(PromotionPolicy policy) =>
-        policy.Name == PromotionPolicy.AutomaticName
-            ? policy.Name
-            : $"{policy.Name} ({CountText.Of(policy.Approvals, "approval")}{(policy.AutomaticHandover ? ", automatic handover" : "")})";
+    private static string Describe(PromotionPolicy policy)
+    {
+        if (policy.Name == PromotionPolicy.AutomaticName)
+        {
+            return policy.Name;
+        }
+
+        var handover = policy.AutomaticHandover ? ", automatic handover" : "";
+        return $"{policy.Name} ({CountText.Of(policy.Approvals, "approval")}{handover})";
+    }
 }

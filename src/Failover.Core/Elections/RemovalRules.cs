@@ -9,10 +9,15 @@ internal static class RemovalRules
     public const string Verb = "remove-election";
 
     /// <summary>Returns the election with this name, or the elections of the partition set; none if the name is unknown.</summary>
-    public static ElectionState[] Find(ClusterState state, string name) =>
-        state.PartitionSets.TryGetValue(name, out var set) ? [.. set.Partitions.Select(partition => state.Elections[partition.Election])]
-        : state.Elections.TryGetValue(name, out var election) ? [election]
-        : [];
+    public static ElectionState[] Find(ClusterState state, string name)
+    {
+        if (state.PartitionSets.TryGetValue(name, out var set))
+        {
+            return [.. set.Partitions.Select(partition => state.Elections[partition.Election])];
+        }
+
+        return state.Elections.TryGetValue(name, out var election) ? [election] : [];
+    }
 
     /// <summary>Returns why the election or partition set cannot be removed now, or null.</summary>
     public static string? FindObstacle(ClusterState state, string name)

@@ -127,15 +127,25 @@ internal static class RequestRules
         string reason,
         OperatorNote? by)
     {
-        var sessions = by is null
-            ? request.Evidence.Candidates.Where(candidate => candidate is { Rank: not null, Session: not null })
-                .Select(candidate => candidate.Session!.Value)
-            : request.Candidate is { } candidate ? [candidate] : [];
+        var sessions = SessionsToPassOver(request, isRejectedByOperator: by is not null);
         var recordedReason = by is null ? reason : $"rejected by {by.Actor}: {by.Reason}";
         var passed = election.PassedOver.AddRange(sessions
             .Where(session => election.PassedOver.All(known => known.Session != session))
             .Select(session => new PassedOver(session, recordedReason)));
         Close(transition, election with { PassedOver = passed }, request, verb, reason, by);
+    }
+
+    /// <summary>An operator rejects only the proposed candidate. Otherwise, all the ranked candidates are passed over.</summary>
+    private static IEnumerable<SessionId> SessionsToPassOver(PromotionRequest request, bool isRejectedByOperator)
+    {
+        if (isRejectedByOperator)
+        {
+            return request.Candidate is { } proposed ? [proposed] : [];
+        }
+
+        return request.Evidence.Candidates
+            .Where(candidate => candidate is { Rank: not null, Session: not null })
+            .Select(candidate => candidate.Session!.Value);
     }
 
     private static bool IsPassedOver(ElectionState election, SessionId session) => election.PassedOver

@@ -10,7 +10,8 @@ internal static class SessionRules
     {
         var session = command.Session;
         var member = transition.Member(session.Id.Member);
-        if (transition.State.LastIncarnationOf(member.Name) is var last && session.Id.Incarnation <= last)
+        var last = transition.State.LastIncarnationOf(member.Name);
+        if (session.Id.Incarnation <= last)
         {
             return $"incarnation {session.Id.Incarnation} is not above {last}";
         }

@@ -18,8 +18,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         }
 
         var cause = DescribeCause(state, election);
-        var (what, nextStep) = FindObstacle(state, election);
-        return new VacancyReport($"{cause}; {what}{Forecast(election)}", nextStep);
+        var obstacle = FindObstacle(state, election);
+        return new VacancyReport($"{cause}; {obstacle.Description}{Forecast(election)}", obstacle.NextStep);
     }
 
     /// <summary>A leader may have been deposed because of another election, so this one's own records do not name the operator.</summary>
@@ -28,39 +28,46 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             ? $"{last.Leader.Member} was deposed by {deposal.Actor}{(deposal.Reason is null ? "" : $" ({deposal.Reason})")}"
             : DisplayText.Vacancy(election.Cause, election.Reason);
 
-    private static (string What, string? NextStep) FindObstacle(ClusterState state, ElectionState election)
+    private static Obstacle FindObstacle(ClusterState state, ElectionState election)
     {
         if (GroupRules.HasNoRunningCandidate(state, election) && NeedsRemoval(election))
         {
             var kept = GroupRules.AwaitsOperator(election) ? ", and it is kept until an operator approves a leader or removes it" : "";
-            return (
+            return new Obstacle(
                 $"no running member has joined it{List(state, election, election.Candidates.Keys)}{kept}",
                 $"{RemovalRules.Verb} {election.Name} --reason TEXT");
         }
 
         if (election.Request is { } request)
         {
-            return ($"request {request.Number} is awaiting approval", $"approve {election.Name}");
+            return new Obstacle($"request {request.Number} is awaiting approval", $"approve {election.Name}");
         }
 
-        if (election.Pause is { By: var by })
+        if (election.Pause is { } pause)
         {
-            return ($"it is paused by {by.Actor}{(by.Reason is null ? "" : $" ({by.Reason})")}", $"resume {election.Name}");
+            var reason = pause.By.Reason is null ? "" : $" ({pause.By.Reason})";
+            return new Obstacle($"it is paused by {pause.By.Actor}{reason}", $"resume {election.Name}");
         }
 
         if (election.HandOver is not null)
         {
-            return ("the next leader is being promoted", null);
+            return new Obstacle("the next leader is being promoted", null);
         }
 
-        var candidates = election.Candidates.Keys.ToLookup(member => Eligibility.Check(state, election, member) is null);
-        return candidates[true].ToArray() switch
+        var explain = $"explain {election.Name}";
+        string[] eligible = [.. election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null)];
+        if (eligible.Length == 0)
         {
-            [] => ($"no candidate is eligible{List(state, election, candidates[false])}", $"explain {election.Name}"),
-            [var first, ..] eligible when eligible.All(IsPassedOver) =>
-                ("every candidate was rejected, or its request timed out", $"promote {election.Name} {first} --reason TEXT"),
-            _ => ("the next leader is being chosen", $"explain {election.Name}"),
-        };
+            return new Obstacle($"no candidate is eligible{List(state, election, election.Candidates.Keys)}", explain);
+        }
+
+        if (!eligible.All(IsPassedOver))
+        {
+            return new Obstacle("the next leader is being chosen", explain);
+        }
+
+        const string AllPassedOver = "every candidate was rejected, or its request timed out";
+        return new Obstacle(AllPassedOver, $"promote {election.Name} {eligible[0]} --reason TEXT");
 
         bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);
     }
@@ -73,8 +80,13 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     private static string List(ClusterState state, ElectionState election, IEnumerable<string> members)
     {
         string[] reasons = [.. members.GroupBy(Describe).Select(group => $"{OperatorRules.List([.. group])}: {group.Key}")];
-        return reasons.Length == 0 ? ""
-            : $" ({string.Join("; ", reasons.Take(MaxNamed))}{(reasons.Length > MaxNamed ? " …" : "")})";
+        if (reasons.Length == 0)
+        {
+            return "";
+        }
+
+        var ellipsis = reasons.Length > MaxNamed ? " …" : "";
+        return $" ({string.Join("; ", reasons.Take(MaxNamed))}{ellipsis})";
 
         string Describe(string member) => Eligibility.Check(state, election, member)! switch
         {
@@ -91,4 +103,6 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1
             ? "; the service failed on several members, so the next one will probably fail as well"
             : "";
+
+    private sealed record Obstacle(string Description, string? NextStep);
 }

@@ -100,7 +100,7 @@ internal static class BulkExecution
 
         async Task WorkAsync()
         {
-            while (Interlocked.Increment(ref next) is var index && index < items.Count)
+            for (var index = Interlocked.Increment(ref next); index < items.Count; index = Interlocked.Increment(ref next))
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 results[index] = await map(items[index], cancellationToken).ConfigureAwait(false);
@@ -129,12 +129,34 @@ internal static class BulkExecution
     }
 
     /// <summary>A partition set can only be removed as a whole, so the removals of all its partitions become one command.</summary>
-    private static IEnumerable<OperatorCommand> WithWholeSets(IReadOnlyList<OperatorCommand> commands, IFailoverOperations operations) =>
-        commands.GroupBy(command => command is OperatorCommand.RemoveElection removal
-                && operations.FindElection(removal.Election)?.Partition is { } partition
-                    ? (Command: removal with { Election = partition.Set, By = removal.By with { Digest = null } }, partition.Count)
-                    : (Command: command, Count: 1))
-            .SelectMany(group => group.Count() == group.Key.Count ? [group.Key.Command] : group.AsEnumerable());
+    private static List<OperatorCommand> WithWholeSets(IReadOnlyList<OperatorCommand> commands, IFailoverOperations operations)
+    {
+        List<OperatorCommand> merged = [];
+        foreach (var group in commands.GroupBy(command => WholeOf(command, operations)))
+        {
+            if (group.Count() == group.Key.Parts)
+            {
+                merged.Add(group.Key.Command);
+            }
+            else
+            {
+                merged.AddRange(group);
+            }
+        }
+
+        return merged;
+    }
+
+    private static WholeCommand WholeOf(OperatorCommand command, IFailoverOperations operations)
+    {
+        if (command is not OperatorCommand.RemoveElection removal
+            || operations.FindElection(removal.Election)?.Partition is not { } partition)
+        {
+            return new WholeCommand(command, Parts: 1);
+        }
+
+        return new WholeCommand(removal with { Election = partition.Set, By = removal.By with { Digest = null } }, partition.Count);
+    }
 
     /// <summary>An invalid note keeps its key, so that the command is rejected for it.</summary>
     private static OperatorCommand WithDerivedKey(OperatorCommand command) => command with
@@ -147,4 +169,7 @@ internal static class BulkExecution
             Digest = command.By.Digest ?? CommandDigest.Of(command),
         },
     };
+
+    /// <summary>A command, and the number of commands on single elections that it replaces.</summary>
+    private sealed record WholeCommand(OperatorCommand Command, int Parts);
 }

@@ -40,7 +40,7 @@ public abstract record OperatorCommand(OperatorNote By)
     /// Returns the first validation error with its field's name, or null if the command is well formed. The coordinator checks the command
     /// against the cluster's state.
     /// </summary>
-    internal (string Field, string Message)? FindProblem() => CommandFields.Check(By) ?? CheckFields();
+    internal FieldProblem? FindProblem() => CommandFields.Check(By) ?? CheckFields();
 
     /// <summary>
     /// Returns the log command if its outcome depends only on the replicated state, or null if the coordinator must evaluate it first.
@@ -48,7 +48,7 @@ public abstract record OperatorCommand(OperatorNote By)
     internal virtual Command? ForLog() => null;
 
     /// <summary>Validates the fields of the derived command. Returns null if they are valid.</summary>
-    private protected virtual (string Field, string Message)? CheckFields() => null;
+    private protected virtual FieldProblem? CheckFields() => null;
 
     /// <summary>The election that the command applies to, or null.</summary>
     [JsonIgnore]
@@ -69,7 +69,7 @@ public abstract record OperatorCommand(OperatorNote By)
         /// <inheritdoc/>
         public override string? About => Election;
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? Positive("request", Request) ?? Positive("revision", Revision)
             ?? OptionalName("candidate", Candidate) ?? (Force ? Reason(By, "to force a promotion") : null);
     }
@@ -88,7 +88,7 @@ public abstract record OperatorCommand(OperatorNote By)
 
         internal override Command ForLog() => new Command.RejectRequest(Election, Request, Revision, By);
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? Positive("request", Request) ?? Positive("revision", Revision) ?? Reason(By, "to reject");
     }
 
@@ -114,7 +114,7 @@ public abstract record OperatorCommand(OperatorNote By)
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? AuthorizedAtAuditCount { get; init; }
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election)
             ?? Name("candidate", Candidate)
             ?? NotNegative("expectedTerm", ExpectedTerm)
@@ -145,7 +145,7 @@ public abstract record OperatorCommand(OperatorNote By)
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsRoutine { get; init; }
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? OptionalName("target", Target) ?? NotNegative("expectedTerm", ExpectedTerm);
     }
 
@@ -164,7 +164,7 @@ public abstract record OperatorCommand(OperatorNote By)
         /// </summary>
         public long? ExpectedTerm { get; init; }
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? NotNegative("expectedTerm", ExpectedTerm) ?? Reason(By, "to let a leader resign");
     }
 
@@ -182,7 +182,7 @@ public abstract record OperatorCommand(OperatorNote By)
         /// <inheritdoc/>
         public override string? About => Election;
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? Positive("term", Term) ?? Reason(By, "to depose a leader");
     }
 
@@ -200,7 +200,7 @@ public abstract record OperatorCommand(OperatorNote By)
 
         internal override string VerbName => "drain";
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             Name("member", Member) ?? Reason(By, "to drain a member");
     }
 
@@ -211,7 +211,7 @@ public abstract record OperatorCommand(OperatorNote By)
     {
         internal override string VerbName => "undrain";
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             Name("member", Member);
     }
 
@@ -223,7 +223,7 @@ public abstract record OperatorCommand(OperatorNote By)
         /// <summary>The address that the operator specified, or null.</summary>
         internal virtual string? GivenAddress => null;
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             Name("member", Member)
             ?? (GivenAddress is { } address ? Address("address", address) : null)
             ?? Reason(By, "to change the voters");
@@ -263,7 +263,7 @@ public abstract record OperatorCommand(OperatorNote By)
 
         internal override string VerbName => "replace-member";
 
-        private protected override (string Field, string Message)? CheckFields() => base.CheckFields() ?? Name("next", Next);
+        private protected override FieldProblem? CheckFields() => base.CheckFields() ?? Name("next", Next);
     }
 
     /// <summary>Changes a voter's address on all members.</summary>
@@ -291,7 +291,7 @@ public abstract record OperatorCommand(OperatorNote By)
 
         internal override Command ForLog() => new Command.SetPause(Election, By, DurationMs);
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? PauseDuration("durationMs", DurationMs) ?? Reason(By, "to pause an election");
     }
 
@@ -307,7 +307,7 @@ public abstract record OperatorCommand(OperatorNote By)
 
         internal override Command ForLog() => new Command.ClearPause(Election, By);
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election);
     }
 
@@ -324,7 +324,7 @@ public abstract record OperatorCommand(OperatorNote By)
         /// <inheritdoc/>
         public override string? About => Election;
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? Reason(By, "to remove an election");
     }
 
@@ -357,7 +357,7 @@ public abstract record OperatorCommand(OperatorNote By)
             FollowsSettings = FollowsSettings,
         };
 
-        private protected override (string Field, string Message)? CheckFields() =>
+        private protected override FieldProblem? CheckFields() =>
             ElectionName(Election) ?? Check(Policy) ?? Range("expectedRevision", ExpectedRevision, 1, int.MaxValue)
             ?? Reason(By, "to change a policy");
     }

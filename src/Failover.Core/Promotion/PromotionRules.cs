@@ -9,16 +9,20 @@ internal static class PromotionRules
     /// <summary>
     /// Returns the eligible candidates in the order to try. A handover puts its target first or, if it has none, the old leader last.
     /// </summary>
-    public static IReadOnlyList<RankedCandidate> InOrder(ElectionState election, Ranking ranking) =>
-        election.HandOver is { IsResignation: false } handOver
-        ?
-        [
-            .. ranking.Eligible.OrderBy(candidate =>
-                candidate.Session.Member == handOver.Target ? 0
-                : handOver.Target is null && candidate.Session.Member == handOver.From ? 2
-                : 1),
-        ]
-        : ranking.Eligible;
+    public static IReadOnlyList<RankedCandidate> InOrder(ElectionState election, Ranking ranking)
+    {
+        if (election.HandOver is not { IsResignation: false } handOver)
+        {
+            return ranking.Eligible;
+        }
+
+        if (handOver.Target is { } target)
+        {
+            return [.. ranking.Eligible.OrderByDescending(candidate => candidate.Session.Member == target)];
+        }
+
+        return [.. ranking.Eligible.OrderBy(candidate => candidate.Session.Member == handOver.From)];
+    }
 
     public static PromotionDecision Decide(ClusterState state, ElectionState election, Ranking ranking)
     {

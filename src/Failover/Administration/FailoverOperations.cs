@@ -96,8 +96,9 @@ internal sealed class FailoverOperations(
     {
         ArgumentNullException.ThrowIfNull(command);
         command = command with { By = WithReasonOnOneLine(command.By) };
-        if (FindProblem(command) is var (field, message))
+        if (FindProblem(command) is { } problem)
         {
+            var (field, message) = problem;
             await RecordRefusalAsync(command, field, message, cancellationToken).ConfigureAwait(false);
             return new OperatorResult(command.By.Key, OperatorOutcome.Invalid, $"{field}: {message}", command.About) { Field = field };
         }
@@ -280,7 +281,7 @@ internal sealed class FailoverOperations(
     private ClusterStatus StatusOf(ClusterState state) => ClusterStatusMapping.Of(
         state, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections);
 
-    private (string Field, string Message)? FindProblem(OperatorCommand command)
+    private FieldProblem? FindProblem(OperatorCommand command)
     {
         if (command.FindProblem() is { } problem)
         {
@@ -290,11 +291,11 @@ internal sealed class FailoverOperations(
         if (command is OperatorCommand.ChangeMember { GivenAddress: { } address }
             && !MemberAddress.TryParse(address.Trim(), out _, out var wrong))
         {
-            return ("address", wrong);
+            return new FieldProblem("address", wrong);
         }
 
         return command is OperatorCommand.SetPolicy { Policy.Name: var name } && !registrations.PolicyNames.Contains(name)
-            ? ("policy.name", $"'{name}' is not a policy; there are {string.Join(", ", registrations.PolicyNames)}")
+            ? new FieldProblem("policy.name", $"'{name}' is not a policy; there are {string.Join(", ", registrations.PolicyNames)}")
             : null;
     }
 

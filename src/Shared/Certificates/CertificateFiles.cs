@@ -85,13 +85,16 @@ internal static class CertificateFiles
         var (label, text) = file.Blocks.FirstOrDefault(block => block.Label.EndsWith("PRIVATE KEY", StringComparison.Ordinal));
         if (text is null)
         {
-            throw new CertificateFileException(
-                CertificatePart.Key,
-                file.Text.Contains("Proc-Type: 4,ENCRYPTED", StringComparison.Ordinal)
-                    ? "the key uses legacy PEM encryption; convert it with 'openssl pkcs8 -topk8 -in OLD -out NEW'."
-                    : isWithCertificate
-                        ? "is missing: the certificate file contains no private key."
-                        : "contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').");
+            if (file.Text.Contains("Proc-Type: 4,ENCRYPTED", StringComparison.Ordinal))
+            {
+                throw new CertificateFileException(
+                    CertificatePart.Key, "the key uses legacy PEM encryption; convert it with 'openssl pkcs8 -topk8 -in OLD -out NEW'.");
+            }
+
+            var problem = isWithCertificate
+                ? "is missing: the certificate file contains no private key."
+                : "contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').";
+            throw new CertificateFileException(CertificatePart.Key, problem);
         }
 
         var isEncrypted = label == "ENCRYPTED PRIVATE KEY";

@@ -36,9 +36,10 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     {
         await new SupervisedLoop($"alert {receiver.Kind}", SendNextAsync, time, logger) { WaitForWork = WaitAsync }
             .RunAsync(stoppingToken).ConfigureAwait(false);
-        if (_waiting.Reader.Count + (_next is null ? 0 : 1) is > 0 and var count)
+        var undelivered = _waiting.Reader.Count + (_next is null ? 0 : 1);
+        if (undelivered > 0)
         {
-            logger.AlertsNotDelivered(receiver.Name, count);
+            logger.AlertsNotDelivered(receiver.Name, undelivered);
         }
     }
 
@@ -100,8 +101,13 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
 
     private static TimeSpan DelayAfter(int attempt, TimeSpan? retryAfter)
     {
-        var own = RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)];
-        return retryAfter is not { } requested || requested <= own ? own : requested < MaxRetryAfter ? requested : MaxRetryAfter;
+        var scheduled = RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)];
+        if (retryAfter is not { } requested || requested <= scheduled)
+        {
+            return scheduled;
+        }
+
+        return requested < MaxRetryAfter ? requested : MaxRetryAfter;
     }
 
     private sealed record Attempt(Alert Alert, long Since, int Number, TimeSpan Delay);

@@ -35,15 +35,22 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         var last = 0L;
         for (var number = 1L; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
         {
+            if (string.IsNullOrWhiteSpace(line))
+            {
+                continue;
+            }
+
             try
             {
-                last = string.IsNullOrWhiteSpace(line)
-                    ? last
-                    : (JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord) ?? throw new JsonException()).Number;
+                var record = JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord) ?? throw new JsonException();
+                last = record.Number;
             }
             catch (JsonException error)
             {
-                if (reader.Peek() >= 0 || !IsTruncated(line) || FindLastLine(file) is var start && start == file.Length)
+                // Only a truncated last line is repaired, by removing it.
+                var isTruncatedEnd = reader.Peek() < 0 && IsTruncated(line);
+                var start = isTruncatedEnd ? FindLastLine(file) : file.Length;
+                if (start == file.Length)
                 {
                     throw new InvalidDataException(
                         $"Line {number} of the audit file '{path}' is not an audit record. Correct it, or move the file elsewhere. " +
