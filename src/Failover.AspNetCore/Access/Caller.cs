@@ -27,9 +27,7 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
     {
         var user = context.User;
         var identity = user.Identities.FirstOrDefault(candidate => candidate.IsAuthenticated);
-        var actor = identity is null ? null
-            : actorClaim is not null ? user.FindFirstValue(actorClaim)
-            : identity.Name ?? user.FindFirstValue(SubjectClaim) ?? user.FindFirstValue(ClaimTypes.NameIdentifier);
+        var actor = identity is null ? null : ActorOf(user, identity, actorClaim);
         return new Caller(IsUsable(actor) ? actor : null, MethodOf(identity?.AuthenticationType), AddressOf(context));
     }
 
@@ -55,4 +53,14 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
         context.Connection.RemoteIpAddress is { } address ? Plain(address).ToString() : null;
 
     private static IPAddress Plain(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+
+    private static string? ActorOf(ClaimsPrincipal user, ClaimsIdentity identity, string? actorClaim)
+    {
+        if (actorClaim is not null)
+        {
+            return user.FindFirstValue(actorClaim);
+        }
+
+        return identity.Name ?? user.FindFirstValue(SubjectClaim) ?? user.FindFirstValue(ClaimTypes.NameIdentifier);
+    }
 }

@@ -1,7 +1,7 @@
 namespace Failover.AspNetCore.Access;
 
 /// <summary>The elections that a caller may view and operate. A null filter allows all of them.</summary>
-internal sealed record ElectionAccess(ElectionFilter? View, ElectionFilter? Operate)
+internal sealed record ElectionAccess(ElectionPermission? View, ElectionPermission? Operate)
 {
     /// <summary>Access to all current and future elections.</summary>
     public static ElectionAccess Everything { get; } = new(null, null);

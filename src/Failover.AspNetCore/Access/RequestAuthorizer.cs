@@ -88,14 +88,14 @@ internal sealed class RequestAuthorizer(FailoverHttpOptions options, Func<HttpCo
         var visible = view is null || view == policy ? own : FilterBy((await _splitter.SplitAsync(context, view)).PerElection);
         return new Evaluation { Policy = policy, Access = Of(visible, own) };
 
-        ElectionFilter? FilterBy(AuthorizationPolicy? perElection) =>
-            perElection is null ? null : new ElectionFilter(evaluator, authentication, context, perElection);
+        ElectionPermission? FilterBy(AuthorizationPolicy? perElection) =>
+            perElection is null ? null : new ElectionPermission(evaluator, authentication, context, perElection);
     }
 
-    private static ElectionAccess Of(ElectionFilter? visible, ElectionFilter? operate) =>
+    private static ElectionAccess Of(ElectionPermission? visible, ElectionPermission? operate) =>
         visible is null && operate is null ? ElectionAccess.Everything : new ElectionAccess(visible, operate);
 
-    private async Task<bool> AllowsAnyAsync(HttpContext context, ElectionFilter filter)
+    private async Task<bool> AllowsAnyAsync(HttpContext context, ElectionPermission filter)
     {
         foreach (var election in elections(context))
         {

@@ -28,9 +28,13 @@ internal sealed class AttemptDeadline : IDisposable
             {
                 if (isSupervised())
                 {
-                    (since, timeout) = (time.GetTimestamp(), maxWait);
+                    since = time.GetTimestamp();
+                    timeout = maxWait;
+                    return;
                 }
-                else if (time.GetElapsedTime(since) is var elapsed && elapsed >= timeout && elapsed >= MinTimeout)
+
+                var elapsed = time.GetElapsedTime(since);
+                if (elapsed >= timeout && elapsed >= MinTimeout)
                 {
                     _expired.Cancel();
                 }

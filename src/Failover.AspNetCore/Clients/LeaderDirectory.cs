@@ -42,12 +42,23 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
     };
 
     /// <summary>Explains why no leader is known.</summary>
-    public string DescribeVacancy(string name, LeaderView? view) =>
-        Outage is { } outage ? $"the leader is unknown: {outage}"
-        : view is null ? $"the cluster has no partition set '{name}', and no election for this key in a group of that name; " +
-            "check the name, and that a member runs the set's service or has joined the key"
-        : view.Term == 0 ? "the election has never had a leader; check its name, its candidates and its promotion policy"
-        : "the election has no leader";
+    public string DescribeVacancy(string name, LeaderView? view)
+    {
+        if (Outage is { } outage)
+        {
+            return $"the leader is unknown: {outage}";
+        }
+
+        if (view is null)
+        {
+            return $"the cluster has no partition set '{name}', and no election for this key in a group of that name; " +
+                "check the name, and that a member runs the set's service or has joined the key";
+        }
+
+        return view.Term == 0
+            ? "the election has never had a leader; check its name, its candidates and its promotion policy"
+            : "the election has no leader";
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _disposed.Cancel();
@@ -64,9 +75,13 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
             // The name may be that of a partition set that does not exist yet, which accepts keys that a group would reject.
             var isGroup = FindStatus($"{group}{NameSyntax.GroupSeparator}{key}") is not null
                 || _names?.Value.Contains(NameSyntax.AllOf(group)) == true;
-            return isGroup && new ElectionKey(group, key).Election is var election && FindStatus(election) is not null
-                ? Track(election)
-                : null;
+            if (!isGroup)
+            {
+                return null;
+            }
+
+            var election = new ElectionKey(group, key).Election;
+            return FindStatus(election) is null ? null : Track(election);
         }
     }
 
@@ -127,9 +142,20 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
         }
     }
 
-    private ElectionStatus? FindStatus(string name) => _names is not { } names
-        ? null
-        : _operations!.FindElection(name) ?? (names.Value.TryGetValue(name, out var actual) ? _operations.FindElection(actual) : null);
+    private ElectionStatus? FindStatus(string name)
+    {
+        if (_names is not { } names)
+        {
+            return null;
+        }
+
+        if (_operations!.FindElection(name) is { } status)
+        {
+            return status;
+        }
+
+        return names.Value.TryGetValue(name, out var actual) ? _operations.FindElection(actual) : null;
+    }
 
     private ElectionSnapshot ReadStatus(string name) => FindStatus(name) is { } status
         ? new ElectionSnapshot { Election = name, Term = status.Term, Leader = status.Leader, Cause = status.Cause }

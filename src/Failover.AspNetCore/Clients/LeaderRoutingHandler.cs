@@ -148,7 +148,8 @@ internal sealed class LeaderRoutingHandler(
             }
 
             await WaitAsync(view, delay < remaining ? delay : remaining, cancellationToken).ConfigureAwait(false);
-            delay = view?.Superseded.Task.IsCompleted == true ? MinRetryDelay : delay * 2 < MaxRetryDelay ? delay * 2 : MaxRetryDelay;
+            var doubled = delay * 2 < MaxRetryDelay ? delay * 2 : MaxRetryDelay;
+            delay = view?.Superseded.Task.IsCompleted == true ? MinRetryDelay : doubled;
         }
 
         TimeSpan Remaining() => options.MaxWait - directory.Time.GetElapsedTime(started);

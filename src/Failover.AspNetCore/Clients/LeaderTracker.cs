@@ -26,8 +26,9 @@ internal sealed class LeaderTracker(Func<ElectionSnapshot> read, Func<LeaderInfo
 
             _view = new LeaderView(current.Term, current.Leader, new CancellationTokenSource(Timeout.InfiniteTimeSpan, time));
             previous?.Superseded.SetResult();
-            if (previous?.Leader is { } replaced && graceOf(replaced, current.Cause) is var grace)
+            if (previous?.Leader is { } replaced)
             {
+                var grace = graceOf(replaced, current.Cause);
                 if (grace > TimeSpan.Zero)
                 {
                     previous.Replaced.CancelAfter(grace);

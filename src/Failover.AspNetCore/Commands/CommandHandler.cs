@@ -63,9 +63,18 @@ internal sealed class CommandHandler(ManagementApi api)
         }
 
         result = WithRequestedWording(context, result);
-        await (!result.Done ? ResponseWriter.ProblemAsync(context, Problems.Of(result))
-            : drained is null ? ResponseWriter.JsonAsync(context, result, FailoverJson.Default.OperatorResult)
-            : ResponseWriter.JsonAsync(context, drained with { Message = result.Message }, FailoverJson.Default.DrainResult));
+        if (!result.Done)
+        {
+            await ResponseWriter.ProblemAsync(context, Problems.Of(result));
+        }
+        else if (drained is null)
+        {
+            await ResponseWriter.JsonAsync(context, result, FailoverJson.Default.OperatorResult);
+        }
+        else
+        {
+            await ResponseWriter.JsonAsync(context, drained with { Message = result.Message }, FailoverJson.Default.DrainResult);
+        }
     }
 
     public static OperatorResult WithRequestedWording(HttpContext context, OperatorResult result) =>

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
+using System.Text.Json.Serialization.Metadata;
 using Failover.AspNetCore.Overviews;
 using Failover.AspNetCore.Responses;
 using Failover.Audit;
@@ -53,19 +54,28 @@ internal sealed class SchemaRegistry
 
         // A placeholder stops the recursion if a property refers back to this type.
         _schemas[type.Name] = true;
-        var options = type.Namespace == typeof(Overview).Namespace || type == typeof(ElectionTotals) ? OverviewJson.Default.Options
-            : type.Assembly == typeof(SchemaRegistry).Assembly ? HttpJson.Default.Options
-            : FailoverJson.Default.Options;
-        _schemas[type.Name] = options.GetTypeInfo(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions
+        _schemas[type.Name] = TypeInfoOf(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions
         {
             TreatNullObliviousAsNonNullable = true,
             TransformSchemaNode = (context, schema) => Transform(type, context, schema),
         });
     }
 
+    private static JsonTypeInfo TypeInfoOf(Type type)
+    {
+        if (type.Namespace == typeof(Overview).Namespace || type == typeof(ElectionTotals))
+        {
+            return OverviewJson.Default.Options.GetTypeInfo(type);
+        }
+
+        var options = type.Assembly == typeof(SchemaRegistry).Assembly ? HttpJson.Default.Options : FailoverJson.Default.Options;
+        return options.GetTypeInfo(type);
+    }
+
     private JsonNode Transform(Type root, JsonSchemaExporterContext context, JsonNode schema)
     {
-        if (context.TypeInfo.Type is var type && type != root && Named.Contains(type))
+        var type = context.TypeInfo.Type;
+        if (type != root && Named.Contains(type))
         {
             Define(type);
             var isNullable = schema is JsonObject inline

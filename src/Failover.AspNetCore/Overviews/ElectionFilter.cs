@@ -58,11 +58,15 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
 
         // Clients that predate 'name' rely on 'member' selecting the requests that propose the member.
         var proposals = Selector is { Names.Count: 0, Member: not null } ? selector with { Member = null } : null;
-        return elections.Where(election => (election.Name == byKey || ContainsAll(election.Name, words)) && Matches(
-            status.Outage is null ? election : election with { Leader = null, Request = null, HandOver = null }));
+        return elections.Where(election => (election.Name == byKey || ContainsAll(election.Name, words)) && Matches(election));
 
-        bool Matches(ElectionStatus election) => selector.Matches(election)
-            || (election.Request?.Candidate?.Member == Selector.Member && proposals?.Matches(election) == true);
+        bool Matches(ElectionStatus election)
+        {
+            // During an outage, the last known leader, request and handover are not current.
+            var current = status.Outage is null ? election : election with { Leader = null, Request = null, HandOver = null };
+            return selector.Matches(current)
+                || (current.Request?.Candidate?.Member == Selector.Member && proposals?.Matches(current) == true);
+        }
     }
 
     /// <summary>Whether the filter selects a set's partitions individually, even if it happens to select them all.</summary>
@@ -90,8 +94,14 @@ internal sealed record ElectionFilter(ElectionSelector Selector, IReadOnlyList<s
 
     private static string[] Split(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    private static string ReadText(HttpRequest request, string field, int maxLength) =>
-        request.Query[field].ToString() is var text && text.Length <= maxLength
-            ? text.Trim()
-            : throw OverviewQuery.Reject(field, $"must have at most {maxLength} characters");
+    private static string ReadText(HttpRequest request, string field, int maxLength)
+    {
+        var text = request.Query[field].ToString();
+        if (text.Length > maxLength)
+        {
+            throw OverviewQuery.Reject(field, $"must have at most {maxLength} characters");
+        }
+
+        return text.Trim();
+    }
 }

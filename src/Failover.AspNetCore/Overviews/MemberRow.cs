@@ -31,14 +31,32 @@ internal sealed record MemberRow
             .. members.Select(member => new MemberRow
             {
                 Status = member with { Leads = [.. led[member.Name].Take(1)], Outage = null },
-                IsUp = status.HasSession ? member.Session is not null
-                    : member.Name == status.Member ? true
-                    : !member.IsJoined && status.UnreachableVoters.Count > 0 ? !status.UnreachableVoters.Contains(member.Name)
-                    : null,
+                IsUp = IsMemberUp(status, member),
                 Leaderships = led[member.Name].Count(),
                 IsCandidate = candidates.Contains(member.Name),
             }),
         ];
+    }
+
+    /// <summary>Returns null if unknown. Without a session, this member knows only itself and the voters it cannot reach.</summary>
+    private static bool? IsMemberUp(ClusterStatus status, MemberStatus member)
+    {
+        if (status.HasSession)
+        {
+            return member.Session is not null;
+        }
+
+        if (member.Name == status.Member)
+        {
+            return true;
+        }
+
+        if (member.IsJoined || status.UnreachableVoters.Count == 0)
+        {
+            return null;
+        }
+
+        return !status.UnreachableVoters.Contains(member.Name);
     }
 
     /// <summary>The cluster forgets a non-voting member when its session ends. It is shown as down while a vacancy names it.</summary>

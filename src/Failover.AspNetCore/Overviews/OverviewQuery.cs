@@ -52,7 +52,11 @@ internal sealed record OverviewQuery
     private static HashSet<string> ReadNames(HttpRequest request, string field)
     {
         var names = request.Query[field].ToString().Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        Array.ForEach(names, name => NameRule.CheckAny(field, name.EndsWith("~*", StringComparison.Ordinal) ? name[..^2] : name));
+        foreach (var name in names)
+        {
+            NameRule.CheckAny(field, name.EndsWith("~*", StringComparison.Ordinal) ? name[..^2] : name);
+        }
+
         return names.Length <= MaxNames ? [.. names] : throw Reject(field, $"must list at most {MaxNames} names");
     }
 }

@@ -41,10 +41,14 @@ internal static class RequestValues
             return defaultValue;
         }
 
-        return values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-            && value >= min && value <= max
-            ? value
-            : throw Reject(name, $"'{name}' must be an integer from {min}{(max == long.MaxValue ? "" : $" to {max}")}");
+        if (values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
+            && value >= min && value <= max)
+        {
+            return value;
+        }
+
+        var range = max == long.MaxValue ? $"from {min}" : $"from {min} to {max}";
+        throw Reject(name, $"'{name}' must be an integer {range}");
     }
 
     /// <summary>Reads a name from the query, or returns null if it is absent.</summary>

@@ -8,7 +8,7 @@ namespace Failover.AspNetCore.Access;
 /// <summary>
 /// Evaluates a policy per election for one caller, and caches the results for the lifetime of the request or event stream. Not thread-safe.
 /// </summary>
-internal sealed class ElectionFilter(
+internal sealed class ElectionPermission(
     IPolicyEvaluator evaluator, AuthenticateResult authentication, HttpContext context, AuthorizationPolicy policy)
 {
     private readonly Dictionary<string, bool> _known = new(StringComparer.Ordinal);
