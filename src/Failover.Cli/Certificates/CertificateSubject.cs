@@ -32,9 +32,7 @@ internal sealed record CertificateSubject(string Name, string? Host)
             return new CertificateSubject(parts[0], null);
         }
 
-        var host = IPEndPoint.TryParse(parts[1], out var address) ? address.Address.ToString()
-            : parts[1].LastIndexOf(':') is > 0 and var colon ? parts[1][..colon]
-            : parts[1];
+        var host = WithoutPort(parts[1]);
         return System.Uri.CheckHostName(host) == UriHostNameType.Unknown ? null : new CertificateSubject(parts[0], host);
     }
 
@@ -57,5 +55,16 @@ internal sealed record CertificateSubject(string Name, string? Host)
         }
 
         return new X509SubjectAlternativeNameExtension(writer.Encode());
+    }
+
+    private static string WithoutPort(string address)
+    {
+        if (IPEndPoint.TryParse(address, out var endPoint))
+        {
+            return endPoint.Address.ToString();
+        }
+
+        var colon = address.LastIndexOf(':');
+        return colon > 0 ? address[..colon] : address;
     }
 }

@@ -27,9 +27,10 @@ internal sealed class SelectorOptions
                 result.AddError("--name: the value is empty; use a name or a pattern such as 'orders*'.");
             }
         });
-        if ((_argument = argument) is not null)
+        _argument = argument;
+        if (argument is not null)
         {
-            command.Arguments.Add(_argument);
+            command.Arguments.Add(argument);
         }
 
         foreach (var option in new Option[] { _names, _member, _state })
@@ -50,10 +51,10 @@ internal sealed class SelectorOptions
     public string ArgumentOf(Call call) => _argument is not null && call.Get(_argument) is [_, ..] name ? _key.Apply(call, name)! : "";
 
     /// <summary>Whether the argument or an option is specified.</summary>
-    public bool IsSet(Call call) => !Named(call).IsEmpty || !Narrowed(call).IsEmpty;
+    public bool IsSet(Call call) => !FromArgument(call).IsEmpty || !FromOptions(call).IsEmpty;
 
     /// <summary>Whether the command line can select several elections, even if the argument is not a partition set or a group.</summary>
-    public bool IsPattern(Call call) => !Narrowed(call).IsEmpty || ArgumentOf(call).AsSpan().ContainsAny("*?,");
+    public bool IsPattern(Call call) => !FromOptions(call).IsEmpty || ArgumentOf(call).AsSpan().ContainsAny("*?,");
 
     /// <summary>Returns the name if the command line has only that, and otherwise null. It may be that of a set or a group.</summary>
     public string? NameOf(Call call) => IsSet(call) && !IsPattern(call) ? ArgumentOf(call) : null;
@@ -77,6 +78,7 @@ internal sealed class SelectorOptions
 
     private bool MeansOnlyElection(Call call) => !IsSet(call) && !IsAllByDefault;
 
+    /// <summary>Finding the only election, or listing a few to choose from, does not need the whole status.</summary>
     private StatusScope Limit(Call call, StatusScope scope) =>
         MeansOnlyElection(call) ? StatusScope.NoElections with { MaxElections = KnownNames.MaxListed + 1 } : scope;
 
@@ -103,27 +105,48 @@ internal sealed class SelectorOptions
     /// <summary>Returns a test for an election, which does not require that any election matches.</summary>
     public Func<ElectionStatus, bool> MatcherOf(Call call)
     {
-        var (named, narrowed) = (Named(call), Narrowed(call));
+        var named = FromArgument(call);
+        var narrowed = FromOptions(call);
         return election => named.Matches(election) && narrowed.Matches(election);
     }
 
     /// <summary>Returns the selected elections; all if nothing is specified.</summary>
     /// <exception cref="CliException">A name matches no election, or the member is unknown.</exception>
-    public IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status) =>
-        [.. Select(Named(call), status).IntersectBy(Select(Narrowed(call), status).Select(one => one.Name), one => one.Name)];
+    public IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status)
+    {
+        var named = Select(FromArgument(call), status);
+        var narrowed = Select(FromOptions(call), status);
+        return [.. named.IntersectBy(narrowed.Select(election => election.Name), election => election.Name)];
+    }
 
     /// <summary>Returns a selector for the server. One selector cannot intersect two lists of names, so those are resolved here.</summary>
     public ElectionSelector Resolve(Call call, ClusterStatus status)
     {
-        var (selected, named, narrowed) = (Select(call, status), Named(call), Narrowed(call));
-        return named.IsEmpty ? narrowed
-            : narrowed.Names.Count == 0 ? narrowed with { Names = named.Names }
-            : selected.Count > 0 ? new ElectionSelector { Names = [.. selected.Select(election => election.Name)] }
-            : throw NotFound($"No election matches both '{ArgumentOf(call)}' and --name.");
+        // Selecting comes first, because it also rejects unknown names.
+        var selected = Select(call, status);
+        var named = FromArgument(call);
+        var narrowed = FromOptions(call);
+        if (named.IsEmpty)
+        {
+            return narrowed;
+        }
+
+        if (narrowed.Names.Count == 0)
+        {
+            return narrowed with { Names = named.Names };
+        }
+
+        if (selected.Count == 0)
+        {
+            throw NotFound($"No election matches both '{ArgumentOf(call)}' and --name.");
+        }
+
+        return new ElectionSelector { Names = [.. selected.Select(election => election.Name)] };
     }
 
     /// <summary>Returns the part of the status that <see cref="Select(Call, ClusterStatus)"/> needs.</summary>
-    public StatusScope ScopeOf(Call call) => new(Narrowed(call) with { Names = [.. Named(call).Names, .. Narrowed(call).Names] });
+    public StatusScope ScopeOf(Call call) =>
+        new(FromOptions(call) with { Names = [.. FromArgument(call).Names, .. FromOptions(call).Names] });
 
     /// <summary>Returns the selector of <c>--name</c> alone. If there is no argument, it names the group of a key.</summary>
     public ElectionSelector NamesOf(Call call)
@@ -140,13 +163,24 @@ internal sealed class SelectorOptions
     /// <summary>Returns the selection as arguments for another command.</summary>
     public string WordsOf(Call call)
     {
-        var narrowed = Narrowed(call);
-        (string Option, string? Value)[] options =
-            [.. narrowed.Names.Select(name => ("--name", name)), ("--member", narrowed.Member), ("--state", narrowed.State)];
-        return ShellWords.Join(
-            options.SelectMany(option => option.Value is null ? [] : new[] { option.Option, option.Value })
-                .Prepend(ArgumentOf(call))
-                .Where(word => word.Length > 0));
+        var narrowed = FromOptions(call);
+        List<string> words = [ArgumentOf(call)];
+        foreach (var name in narrowed.Names)
+        {
+            words.AddRange(["--name", name]);
+        }
+
+        if (narrowed.Member is { } member)
+        {
+            words.AddRange(["--member", member]);
+        }
+
+        if (narrowed.State is { } state)
+        {
+            words.AddRange(["--state", state]);
+        }
+
+        return ShellWords.Join(words.Where(word => word.Length > 0));
     }
 
     /// <summary>Applies a selector, and adds spelling suggestions to its errors.</summary>
@@ -175,7 +209,7 @@ internal sealed class SelectorOptions
     private static CliException NotFound(string message, params string[] next) =>
         new(ExitCode.Failed, message) { Outcome = OperatorOutcome.NotFound, Next = next };
 
-    private ElectionSelector Named(Call call) => new() { Names = ArgumentOf(call) is { Length: > 0 } name ? [name] : [] };
+    private ElectionSelector FromArgument(Call call) => new() { Names = ArgumentOf(call) is { Length: > 0 } name ? [name] : [] };
 
-    private ElectionSelector Narrowed(Call call) => NamesOf(call) with { Member = call.Get(_member), State = call.Get(_state) };
+    private ElectionSelector FromOptions(Call call) => NamesOf(call) with { Member = call.Get(_member), State = call.Get(_state) };
 }

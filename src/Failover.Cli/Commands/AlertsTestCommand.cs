@@ -34,7 +34,8 @@ internal sealed class AlertsTestCommand : CliCommand
             Print(call.Printer, tests);
         }
 
-        if (tests.Count(test => !test.Works) is > 0 and var failed)
+        var failed = tests.Count(test => !test.Works);
+        if (failed > 0)
         {
             throw new CliException(
                 ExitCode.Failed,

@@ -23,16 +23,19 @@ internal sealed class ApproveCommand : DecisionCommand
         Change.AddForce("Promote the candidate despite objections that can be overridden.");
     }
 
-    protected override BulkWording WordingOf(Call call) => BulkWording.ForRequests(
-        count => $"Approve {count}, each at the revision shown{(CandidateOf(call) is { } name ? $", and promote {name}" : "")}?",
-        "approved");
+    protected override BulkWording WordingOf(Call call)
+    {
+        var promotion = CandidateOf(call) is { } name ? $", and promote {name}" : "";
+        return BulkWording.ForRequests(count => $"Approve {count}, each at the revision shown{promotion}?", "approved");
+    }
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
 
-    protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
-        BulkStep.Of(BulkForms.Approve, new BulkApproveBody { Candidate = CandidateOf(call, election) }, election) is { } step
-            ? step with { Objection = FindObjection(call, election.Request!) }
-            : null;
+    protected override BulkStep? StepOf(Call call, ElectionStatus election)
+    {
+        var step = BulkStep.Of(BulkForms.Approve, new BulkApproveBody { Candidate = CandidateOf(call, election) }, election);
+        return step is null ? null : step with { Objection = FindObjection(call, election.Request!) };
+    }
 
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
@@ -66,12 +69,12 @@ internal sealed class ApproveCommand : DecisionCommand
     protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed)
     {
         var shown = ElectionNames.Display(election);
-        var whom = (candidate ?? proposed) is { } name ? $"promote {name} in {shown}" : $"decide on {shown}";
+        var action = (candidate ?? proposed) is { } name ? $"promote {name} in {shown}" : $"decide on {shown}";
         var isForced = Change.IsForced(call);
         return Plan.ForElection(
             election,
             "approve",
             new ApproveBody { Request = request, Revision = revision, Candidate = candidate, Force = isForced },
-            $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {whom}{(isForced ? ", with force" : "")}?");
+            $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {action}{(isForced ? ", with force" : "")}?");
     }
 }

@@ -44,9 +44,20 @@ internal sealed class AuditListCommand : CliCommand
         var limit = call.Get(_limit) ?? DefaultLimit;
         var status = await call.GetStatusAndWarnAsync(ScopeOf(election), cancellationToken);
         var newest = call.Get(_after) is null ? status.AuditCount : 0;
-        var records = call.Get(_decisions) ? await ReadDecisionsAsync(call, limit, election, cancellationToken)
-            : call.Get(_after) is { } after ? await AuditReader.ReadPageAsync(call, after, limit, election, cancellationToken)
-            : await ReadLatestAsync(call, newest, limit, election, cancellationToken);
+        IReadOnlyList<AuditRecord> records;
+        if (call.Get(_decisions))
+        {
+            records = await ReadDecisionsAsync(call, limit, election, cancellationToken);
+        }
+        else if (call.Get(_after) is { } after)
+        {
+            records = await AuditReader.ReadPageAsync(call, after, limit, election, cancellationToken);
+        }
+        else
+        {
+            records = await ReadLatestAsync(call, newest, limit, election, cancellationToken);
+        }
+
         if (call.Get(_follow))
         {
             await FollowAsync(
@@ -95,11 +106,13 @@ internal sealed class AuditListCommand : CliCommand
         string? election,
         CancellationToken cancellationToken)
     {
-        if (election is null
-            && await AuditReader.ReadPageAsync(call, Math.Max(0, newest - limit), limit, null, cancellationToken) is var latest
-            && latest.Count >= Math.Min(limit, newest))
+        if (election is null)
         {
-            return latest;
+            var latest = await AuditReader.ReadPageAsync(call, Math.Max(0, newest - limit), limit, null, cancellationToken);
+            if (latest.Count >= Math.Min(limit, newest))
+            {
+                return latest;
+            }
         }
 
         // The records are filtered by election or permission, so the latest matches can be found only by reading all.

@@ -9,7 +9,10 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
     /// <summary>Approvals wait for no application, so a larger batch still ends in time. Each batch is summarized in the log.</summary>
     private const int MaxApprovalsPerBatch = 500;
 
-    private readonly Dictionary<string, (OperatorOutcome? Outcome, string Message)> _results = [];
+    /// <summary>The result of each step that was sent or given up, by election.</summary>
+    private readonly Dictionary<string, StepResult> _results = [];
+
+    /// <summary>Whether the server has turned out to lack the bulk endpoints.</summary>
     private bool _isEarlierRelease;
 
     /// <summary>The error after which nothing more was sent, because each further request would wait for its own timeout.</summary>
@@ -26,6 +29,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
                 await TryAsync(batch, () => SendTogetherAsync(batch, cancellationToken));
             }
 
+            // Not an else branch: the attempt above may have just found that the endpoint is missing.
             if (_isEarlierRelease)
             {
                 foreach (var step in batch)
@@ -42,8 +46,9 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
 
     private ElectionReport ReportOf(BulkStep step)
     {
-        var (outcome, message) = step.Objection is { } error ? (error.Outcome, error.Message) : _results[step.Expected.Election];
-        return new ElectionReport(step.Expected.Election, step.Expected.Request, step.Expected.Revision, outcome, message);
+        var expected = step.Expected;
+        var result = step.Objection is { } error ? new StepResult(error.Outcome, error.Message) : _results[expected.Election];
+        return new ElectionReport(expected.Election, expected.Request, expected.Revision, result.Outcome, result.Message);
     }
 
     private async Task TryAsync(BulkStep[] steps, Func<Task> send)
@@ -74,12 +79,12 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
             Record(steps, OperatorOutcome.Unknown, "the response has no result for this election");
             foreach (var denied in bulk.Denied)
             {
-                _results[denied] = (null, "you may see this election, but not operate it");
+                _results[denied] = new StepResult(null, "you may see this election, but not operate it");
             }
 
             foreach (var result in bulk.Results)
             {
-                _results[result.Election ?? ""] = (result.Outcome, result.Message);
+                _results[result.Election ?? ""] = new StepResult(result.Outcome, result.Message);
             }
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.NotFound)
@@ -104,7 +109,9 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
     {
         foreach (var step in steps)
         {
-            _results[step.Expected.Election] = (outcome, message);
+            _results[step.Expected.Election] = new StepResult(outcome, message);
         }
     }
+
+    private sealed record StepResult(OperatorOutcome? Outcome, string Message);
 }

@@ -120,10 +120,10 @@ internal sealed class CertsCommand : CliCommand
     private static string Explain(List<CertificateSubject> members, string folder, bool isNew)
     {
         var first = members[0].FileName;
+        var forNonVoters = members.Contains(CertificateSubject.Joined) ? " Non-voting members use joined.crt and joined.key." : "";
         var whose = members[0] == CertificateSubject.Joined
             ? "Copy ca.crt, joined.crt and joined.key to each non-voting member."
-            : $"Give each member ca.crt and its own certificate and key; for {first}, these are {first}.crt and {first}.key." +
-                (members.Contains(CertificateSubject.Joined) ? " Non-voting members use joined.crt and joined.key." : "");
+            : $"Give each member ca.crt and its own certificate and key; for {first}, these are {first}.crt and {first}.key.{forNonVoters}";
         return $$"""
             {{(isNew ? "Created a CA (ca.crt, ca.key) and certificates" : "Created certificates")}} for {{string.Join(
                 ", ",

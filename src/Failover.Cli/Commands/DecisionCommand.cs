@@ -21,7 +21,9 @@ internal abstract class DecisionCommand : ElectionCommand
         _pinned = new PinnedRequests(this);
         Validators.Add(result =>
         {
-            if (result.GetResult(_request) is null != result.GetResult(_revision) is null)
+            var hasRequest = result.GetResult(_request) is not null;
+            var hasRevision = result.GetResult(_revision) is not null;
+            if (hasRequest != hasRevision)
             {
                 result.AddError("--request and --revision must be used together. Omit both to see the open request first.");
             }
@@ -35,9 +37,12 @@ internal abstract class DecisionCommand : ElectionCommand
         var scope = ScopeOf(call).InState("awaiting-approval");
         if (_pinned.IsSet(call))
         {
-            return call.Get(_all) || Selector.IsSet(call)
-                ? throw CliException.Usage("--requests cannot be combined with an election, --all, --name, --member or --state.")
-                : _pinned.Select(call, await call.GetCurrentStatusAsync(scope, cancellationToken));
+            if (call.Get(_all) || Selector.IsSet(call))
+            {
+                throw CliException.Usage("--requests cannot be combined with an election, --all, --name, --member or --state.");
+            }
+
+            return _pinned.Select(call, await call.GetCurrentStatusAsync(scope, cancellationToken));
         }
 
         if (!call.Get(_all))
@@ -62,7 +67,7 @@ internal abstract class DecisionCommand : ElectionCommand
 
     protected sealed override Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken)
     {
-        if (Given(call) is null && election.Request is { } request)
+        if (GivenRevision(call) is null && election.Request is { } request)
         {
             Show(call, election, request);
             Warn(call, [election]);
@@ -74,9 +79,9 @@ internal abstract class DecisionCommand : ElectionCommand
     protected sealed override Plan MakePlan(Call call, ElectionStatus election)
     {
         var candidate = CandidateOf(call, election);
-        if (Given(call) is var (number, revision))
+        if (GivenRevision(call) is { } given)
         {
-            return Pinned(call, election.Name, number, revision, candidate);
+            return MakePinnedPlan(call, election.Name, given.Number, given.Revision, candidate);
         }
 
         if (election.Request is not { } request)
@@ -98,11 +103,11 @@ internal abstract class DecisionCommand : ElectionCommand
             throw objection;
         }
 
-        return Pinned(call, election.Name, request.Number, request.Revision, candidate, request.Candidate?.Member);
+        return MakePinnedPlan(call, election.Name, request.Number, request.Revision, candidate, request.Candidate?.Member);
     }
 
     protected sealed override Plan? MakePlan(Call call, string election) =>
-        Given(call) is var (number, revision) ? Pinned(call, election, number, revision, CandidateOf(call)) : null;
+        GivenRevision(call) is { } given ? MakePinnedPlan(call, election, given.Number, given.Revision, CandidateOf(call)) : null;
 
     protected sealed override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election)
     {
@@ -135,10 +140,11 @@ internal abstract class DecisionCommand : ElectionCommand
     private static (string Option, string? Value)[] Pin(long request, int revision) =>
         [("--request", Words.Number(request)), ("--revision", Words.Number(revision))];
 
-    private (long Request, int Revision)? Given(Call call) =>
-        call.Get(_request) is { } number && call.Get(_revision) is { } revision ? (number, revision) : null;
+    /// <summary>Returns the revision that <c>--request</c> and <c>--revision</c> name, or null if they are omitted.</summary>
+    private RequestRevision? GivenRevision(Call call) =>
+        call.Get(_request) is { } number && call.Get(_revision) is { } revision ? new RequestRevision(number, revision) : null;
 
-    private Plan Pinned(Call call, string election, long number, int revision, string? candidate, string? proposed = null) =>
+    private Plan MakePinnedPlan(Call call, string election, long number, int revision, string? candidate, string? proposed = null) =>
         MakePlan(call, election, number, revision, candidate, proposed) with { Pins = Pin(number, revision) };
 
     private static void Show(Call call, ElectionStatus election, PromotionRequest request)

@@ -37,7 +37,8 @@ internal sealed class DoctorCommand : CliCommand
             DirectoryView.Print(call.Printer, found, call.Clock);
         }
 
-        if (found.Count(one => !one.IsUsable && one.Condition != DirectoryCondition.Refused) is > 0 and var unusable)
+        var unusable = found.Count(one => !one.IsUsable && one.Condition != DirectoryCondition.Refused);
+        if (unusable > 0)
         {
             throw new CliException(
                 ExitCode.Failed,

@@ -56,6 +56,7 @@ internal abstract class ElectionCommand : ClusterCommand
         }
     }
 
+    /// <summary>Resolves the command line to one election or to a list of elections.</summary>
     protected virtual Task<Selection> SelectAsync(Call call, CancellationToken cancellationToken) =>
         Selector.ReadAsync(call, ScopeOf(call), cancellationToken);
 
@@ -76,6 +77,7 @@ internal abstract class ElectionCommand : ClusterCommand
     protected virtual Task ChangeOneAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         ExecuteAsync(call, plan, cancellationToken);
 
+    /// <summary>Returns the prompt and the result texts for several elections.</summary>
     protected abstract BulkWording WordingOf(Call call);
 
     /// <summary>Returns the step for one of several elections, or null if the command does not apply to it, which is no failure.</summary>
@@ -140,7 +142,12 @@ internal abstract class ElectionCommand : ClusterCommand
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.Conflict)
         {
-            throw await FindOutageAsync(call, cancellationToken) is { } outage ? error.WithNext([outage]) : error;
+            if (await FindOutageAsync(call, cancellationToken) is { } outage)
+            {
+                throw error.WithNext([outage]);
+            }
+
+            throw;
         }
     }
 
@@ -169,18 +176,22 @@ internal abstract class ElectionCommand : ClusterCommand
 
         var sender = new BulkSender(call, KeyOf(call), body => Complete(call, body));
         ElectionReport[] reports = [.. selection.Failures, .. await sender.SendAsync(steps, cancellationToken)];
+        PrintResults(call, wording, reports);
+        BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
+        if (!call.IsJson && !call.Get(Change.DryRun))
+        {
+            await ImpactReport.ReportAsync(call, released, cancellationToken);
+        }
+    }
+
+    private void PrintResults(Call call, BulkWording wording, ElectionReport[] reports)
+    {
         var isDryRun = call.Get(Change.DryRun);
         BulkResultView.Print(call.Printer, reports, wording.Verb, wording.Noun, isDryRun);
         var hasChanged = !isDryRun && reports.Any(report => report.Outcome == OperatorOutcome.Done);
         if (hasChanged && !call.IsJson && wording.Consequence is { } consequence)
         {
             call.Printer.Line(Advice.PiecesOf(consequence));
-        }
-
-        BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
-        if (!call.IsJson && !isDryRun)
-        {
-            await ImpactReport.ReportAsync(call, released, cancellationToken);
         }
     }
 

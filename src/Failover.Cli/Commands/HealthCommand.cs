@@ -20,7 +20,8 @@ internal sealed class HealthCommand() : CliCommand(
             Print(call.Printer, found);
         }
 
-        if (found.Count(server => !server.Healthy) is > 0 and var unhealthy)
+        var unhealthy = found.Count(server => !server.Healthy);
+        if (unhealthy > 0)
         {
             throw new CliException(
                 found.All(server => server.Member is null) ? ExitCode.Unreachable : ExitCode.Failed,
@@ -60,11 +61,12 @@ internal sealed class HealthCommand() : CliCommand(
         var grid = new Grid("ADDRESS", "MEMBER", "LATENCY", "NOTE");
         foreach (var server in found)
         {
+            var role = server.Member == server.Coordinator ? "coordinator" : "";
             grid.Add(
                 Piece.Strong(server.Server),
                 server.Member ?? "-",
                 server.Milliseconds is { } milliseconds ? Piece.Good(Words.Milliseconds(milliseconds)) : Piece.Bad("none"),
-                server.Problem is { } problem ? Piece.Bad(problem) : server.Member == server.Coordinator ? "coordinator" : "");
+                server.Problem is { } problem ? Piece.Bad(problem) : role);
         }
 
         printer.Grid(grid);

@@ -32,7 +32,7 @@ internal sealed class PinnedRequests
         var byNumber = status.Elections.Where(election => election.Request is not null).ToDictionary(election => election.Request!.Number);
         List<ElectionStatus> open = [];
         List<ElectionReport> failures = [];
-        var pairs = call.Get(_pinned)!.SelectMany(list => list.Split(',')).Select(pair => Parse(pair)!.Value);
+        var pairs = call.Get(_pinned)!.SelectMany(list => list.Split(',')).Select(pair => Parse(pair)!);
         foreach (var (number, revision) in pairs.Distinct())
         {
             if (!byNumber.TryGetValue(number, out var election))
@@ -53,10 +53,10 @@ internal sealed class PinnedRequests
         return new Selection.Several(status, open) { Failures = failures };
     }
 
-    private static (long Number, int Revision)? Parse(string pair) =>
+    private static RequestRevision? Parse(string pair) =>
         pair.Split(':', StringSplitOptions.TrimEntries) is [var first, var second]
         && long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
         && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var revision)
-            ? (number, revision)
+            ? new RequestRevision(number, revision)
             : null;
 }

@@ -67,9 +67,9 @@ internal sealed class ContextFile(CliHost host)
             return System.IO.Path.GetFullPath(file);
         }
 
-        var directory = OperatingSystem.IsWindows()
-            ? Set("APPDATA")
-            : Set("XDG_CONFIG_HOME") ?? (Set("HOME") is { } home ? System.IO.Path.Combine(home, ".config") : null);
+        var home = Set("HOME");
+        var homeConfig = home is null ? null : System.IO.Path.Combine(home, ".config");
+        var directory = OperatingSystem.IsWindows() ? Set("APPDATA") : Set("XDG_CONFIG_HOME") ?? homeConfig;
         return directory is null ? null : System.IO.Path.Combine(directory, "failover", "contexts.json");
 
         string? Set(string variable) => host.Variable(variable) is { Length: > 0 } value ? value : null;

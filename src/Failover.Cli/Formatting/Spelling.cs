@@ -25,8 +25,16 @@ internal static class Spelling
     /// <summary>Suggests the closest name, or lists the known names.</summary>
     public static string Suggest(string typed, IReadOnlyCollection<string> names, string kind)
     {
-        return FindClosest(typed, names) is { } match ? $"Did you mean {match}?"
-            : names.Count == 0 ? $"There is no {kind} yet."
-            : $"The known {(names.Count == 1 ? "name is" : "names are")} {Words.List(names, max: 10)}.";
+        if (FindClosest(typed, names) is { } match)
+        {
+            return $"Did you mean {match}?";
+        }
+
+        if (names.Count == 0)
+        {
+            return $"There is no {kind} yet.";
+        }
+
+        return $"The known {(names.Count == 1 ? "name is" : "names are")} {Words.List(names, max: 10)}.";
     }
 }

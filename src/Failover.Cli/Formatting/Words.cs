@@ -37,9 +37,15 @@ internal static class Words
         : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
 
     /// <summary>Formats the time without a leader before a term. In a handover, release and promotion are one entry.</summary>
-    public static string VacantBefore(TermRecord term) => VacancyTime.IsUnmeasured(term) ? "-"
-        : VacancyTime.TotalMs(term.Cause, term.VacantMs, term.DetectionMs) is { } total ? Milliseconds(total)
-        : "unknown";
+    public static string VacantBefore(TermRecord term)
+    {
+        if (VacancyTime.IsUnmeasured(term))
+        {
+            return "-";
+        }
+
+        return VacancyTime.TotalMs(term.Cause, term.VacantMs, term.DetectionMs) is { } total ? Milliseconds(total) : "unknown";
+    }
 
     /// <summary>Formats how long a vacant election has had no leader.</summary>
     public static string VacantFor(ElectionStatus election, TimeProvider clock) =>

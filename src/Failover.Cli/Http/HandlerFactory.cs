@@ -132,12 +132,20 @@ internal static class HandlerFactory
         }
 
         const X509ChainStatusFlags UnknownIssuer = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
+        if (chain.ChainStatus.Any(status => (status.Status & UnknownIssuer) != X509ChainStatusFlags.NoError))
+        {
+            throw new AuthenticationException(
+                $"the certificate was issued by {PlainText.Masked(certificate.Issuer)}, which this machine does not trust. " +
+                "Pass the CA certificate with --cacert or FAILOVER_CACERT");
+        }
+
+        if (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch))
+        {
+            throw new AuthenticationException("the certificate is for another host");
+        }
+
         throw new AuthenticationException(
-            chain.ChainStatus.Any(status => (status.Status & UnknownIssuer) != X509ChainStatusFlags.NoError)
-                ? $"the certificate was issued by {PlainText.Masked(certificate.Issuer)}, which this machine does not trust. " +
-                    "Pass the CA certificate with --cacert or FAILOVER_CACERT"
-            : errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? "the certificate is for another host"
-            : $"the certificate is not valid: {string.Join(", ", chain.ChainStatus.Select(status => status.StatusInformation.Trim()))}");
+            $"the certificate is not valid: {string.Join(", ", chain.ChainStatus.Select(status => status.StatusInformation.Trim()))}");
     }
 
     private static RemoteCertificateValidationCallback TrustOnly(string file)

@@ -90,12 +90,23 @@ internal static class ResponseReader
         };
     }
 
-    public static string Describe(ServerResponse response) =>
-        TryRead<Problem>(response.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text
-            ? $"{(int)response.Status}, {text}"
-            : $"{(int)response.Status} {response.Status}{(!IsForeign(response) ? ""
-                : response.Proxy is { } proxy ? $", probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
-                : ", probably not from a member")}";
+    public static string Describe(ServerResponse response)
+    {
+        if (TryRead<Problem>(response.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text)
+        {
+            return $"{(int)response.Status}, {text}";
+        }
+
+        var status = $"{(int)response.Status} {response.Status}";
+        if (!IsForeign(response))
+        {
+            return status;
+        }
+
+        return response.Proxy is { } proxy
+            ? $"{status}, probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
+            : $"{status}, probably not from a member";
+    }
 
     /// <summary>
     /// Whether the response probably came from something other than a member, such as a proxy. Members return problem details, although an

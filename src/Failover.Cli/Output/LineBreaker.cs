@@ -59,7 +59,8 @@ internal static class LineBreaker
         var isInWord = false;
         foreach (var piece in pieces)
         {
-            foreach (var part in piece.IsUnbreakable ? [piece.Text] : Runs(piece.Text))
+            var parts = piece.IsUnbreakable ? [piece.Text] : Runs(piece.Text);
+            foreach (var part in parts)
             {
                 if (!piece.IsUnbreakable && part[0] == ' ')
                 {

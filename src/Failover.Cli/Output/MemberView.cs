@@ -19,9 +19,7 @@ internal static class MemberView
             var leads = Leads(member, summary.Leaderships.GetValueOrDefault(member.Name));
             grid.Add(
                 Piece.Strong(member.Name),
-                member.Session is not { } session ? Piece.Bad("none")
-                    : member.Outage is null ? Piece.Good(session.ToString())
-                    : Piece.Quiet($"last {session}"),
+                SessionOf(member),
                 member.ClusterAddress.Length > 0 ? member.ClusterAddress : "-",
                 member.Address ?? "-",
                 Words.Labels(member.Labels),
@@ -80,7 +78,18 @@ internal static class MemberView
             notes.Add($"unhealthy: {unfit}");
         }
 
-        var tone = isDown ? Tone.Bad : member.Drained is null && member.Unfit is null ? Tone.Plain : Tone.Warning;
+        var toneIfUp = member.Drained is null && member.Unfit is null ? Tone.Plain : Tone.Warning;
+        var tone = isDown ? Tone.Bad : toneIfUp;
         return new Piece(string.Join("; ", notes), tone);
+    }
+
+    private static Piece SessionOf(MemberStatus member)
+    {
+        if (member.Session is not { } session)
+        {
+            return Piece.Bad("none");
+        }
+
+        return member.Outage is null ? Piece.Good(session.ToString()) : Piece.Quiet($"last {session}");
     }
 }

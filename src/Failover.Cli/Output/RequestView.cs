@@ -54,10 +54,47 @@ internal static class RequestView
     [
         request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
         request.IsEscalated ? Piece.Bad($"{Approvals(request)} (escalated)") : Approvals(request),
-        request.Evidence is not { OldLeader: { } old } evidence ? "none"
-            : !evidence.LeaseHasRunOut ? Piece.Bad($"{old}: {CanAct(evidence).Text}")
-            : $"{old}: {VacancyText.WhileVacant(evidence.Cause)}; its address {Describe(evidence.OldLeaderAddress)}",
+        PreviousLeader(request.Evidence),
     ];
+
+    private static string Proposal(PromotionRequest request)
+    {
+        var election = ElectionNames.Display(request.Election);
+        if (request.Candidate is not { } candidate)
+        {
+            return $": {election} has no eligible candidate";
+        }
+
+        var term = request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}";
+        return $": promote {candidate} in {election}, {term}";
+    }
+
+    private static Piece PreviousLeader(Evidence evidence)
+    {
+        if (evidence.OldLeader is not { } old)
+        {
+            return "none";
+        }
+
+        if (!evidence.LeaseHasRunOut)
+        {
+            return Piece.Bad($"{old}: {CanAct(evidence).Text}");
+        }
+
+        return $"{old}: {VacancyText.WhileVacant(evidence.Cause)}; its address {Describe(evidence.OldLeaderAddress)}";
+    }
+
+    private static string AddressNote(Evidence evidence)
+    {
+        if (evidence.OldLeader is null)
+        {
+            return "";
+        }
+
+        return evidence.IsOldLeaderReplaced
+            ? "; its process has exited, and a new one at its address is about to join"
+            : $"; its address {Describe(evidence.OldLeaderAddress)}";
+    }
 
     /// <summary>Prints a request with all its evidence.</summary>
     public static void Print(Printer printer, ElectionStatus election, PromotionRequest request, TimeProvider clock)
@@ -65,10 +102,7 @@ internal static class RequestView
         printer.Line(Piece.Bad($"{ElectionView.Vacancy(election, clock)}."));
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
-            request.Candidate is not { } candidate
-                ? $": {ElectionNames.Display(request.Election)} has no eligible candidate"
-                : $": promote {candidate} in {ElectionNames.Display(request.Election)}, " +
-                    (request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}"));
+            Proposal(request));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {Approvals(request)}");
@@ -93,12 +127,7 @@ internal static class RequestView
 
     private static void Print(Printer printer, Evidence evidence, IReadOnlyList<PassedOver> passedOver)
     {
-        printer.Line(
-            $"previous leader ({evidence.OldLeader?.ToString() ?? "none"}): ",
-            CanAct(evidence),
-            evidence.OldLeader is null ? ""
-                : evidence.IsOldLeaderReplaced ? "; its process has exited, and a new one at its address is about to join"
-                : $"; its address {Describe(evidence.OldLeaderAddress)}");
+        printer.Line($"previous leader ({evidence.OldLeader?.ToString() ?? "none"}): ", CanAct(evidence), AddressNote(evidence));
         foreach (var probe in evidence.Sightings)
         {
             printer.Line($"  seen from {probe.By}: its address {Describe(probe.Address)}{LastContact(evidence, probe)}");
@@ -131,12 +160,12 @@ internal static class RequestView
     /// <summary>
     /// Only the coordinator is in regular contact with the members, so another member's time would be that of an old probe.
     /// </summary>
-    private static string LastContact(Evidence evidence, Sighting probe) =>
-        probe.HeardMsAgo is { } ago
-        && evidence.Candidates.FirstOrDefault(candidate => candidate.IsCoordinator) is var coordinator
-        && (coordinator is null || coordinator.Member == probe.By)
-            ? $", last contact {DisplayText.Duration(ago)} earlier"
-            : "";
+    private static string LastContact(Evidence evidence, Sighting probe)
+    {
+        var coordinator = evidence.Candidates.FirstOrDefault(candidate => candidate.IsCoordinator);
+        var mayBeCoordinator = coordinator is null || coordinator.Member == probe.By;
+        return mayBeCoordinator && probe.HeardMsAgo is { } ago ? $", last contact {DisplayText.Duration(ago)} earlier" : "";
+    }
 
     private static string Describe(Reachability reachability) => reachability switch
     {

@@ -39,10 +39,16 @@ internal static class StatusView
     /// <summary>Reports an outage, if there is one; on standard error if standard output is for programs.</summary>
     public static void Warn(Printer printer, ClusterStatus status, bool isOutputData = false)
     {
-        Piece[] warning = status.Outage is { } outage ? [Piece.Bad(outage), " The last known state follows."]
-            : !status.HasSession ? [Piece.Warning(OutageText.Of(status.Member, cause: null))]
-            : [];
-        if (warning.Length == 0)
+        Piece[] warning;
+        if (status.Outage is { } outage)
+        {
+            warning = [Piece.Bad(outage), " The last known state follows."];
+        }
+        else if (!status.HasSession)
+        {
+            warning = [Piece.Warning(OutageText.Of(status.Member, cause: null))];
+        }
+        else
         {
             return;
         }

@@ -70,9 +70,18 @@ internal static class VacancyView
     }
 
     /// <summary>Returns the command to suggest, or null if there is a leader or one is about to be promoted.</summary>
-    public static string? NextStep(ElectionStatus election) =>
-        election.Leader is not null ? null
-        : election.NextStep is { } next ? $"failover {next}"
-        : election.WhyVacant is null ? $"failover explain {ShellWords.Quote(election.Name)}"
-        : null;
+    public static string? NextStep(ElectionStatus election)
+    {
+        if (election.Leader is not null)
+        {
+            return null;
+        }
+
+        if (election.NextStep is { } next)
+        {
+            return $"failover {next}";
+        }
+
+        return election.WhyVacant is null ? $"failover explain {ShellWords.Quote(election.Name)}" : null;
+    }
 }

@@ -63,8 +63,15 @@ internal sealed record ServeOptions
         {
             options.Members.Clear();
             options.Join.Clear();
-            Members.ToList().ForEach(options.Members.Add);
-            Join.ToList().ForEach(options.Join.Add);
+            foreach (var member in Members)
+            {
+                options.Members.Add(member);
+            }
+
+            foreach (var address in Join)
+            {
+                options.Join.Add(address);
+            }
         }
 
         options.IsJoinPresent |= IsJoinPresent;

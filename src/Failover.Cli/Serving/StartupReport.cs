@@ -16,11 +16,19 @@ internal static class StartupReport
         if (call.IsJson || options.Run is not null)
         {
             // Standard output is reserved for JSON, or for the program.
-            dashboards.ForEach(dashboard => call.Printer.Note("Dashboard: ", dashboard));
+            foreach (var dashboard in dashboards)
+            {
+                call.Printer.Note("Dashboard: ", dashboard);
+            }
+
             return;
         }
 
-        dashboards.ForEach(dashboard => call.Printer.Line("Dashboard: ", dashboard));
+        foreach (var dashboard in dashboards)
+        {
+            call.Printer.Line("Dashboard: ", dashboard);
+        }
+
         call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings, host.Voters)));
         call.Printer.TryFlush();
     }

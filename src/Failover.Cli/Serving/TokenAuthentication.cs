@@ -32,10 +32,17 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
         var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
             ? header[Prefix.Length..].Trim()
             : ReadCookie();
-        return Task.FromResult(
-            string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
-            : users.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
-            : AuthenticateResult.Fail("The token is not valid."));
+        if (string.IsNullOrEmpty(token))
+        {
+            return Task.FromResult(AuthenticateResult.NoResult());
+        }
+
+        if (users.Find(token) is not { } holder)
+        {
+            return Task.FromResult(AuthenticateResult.Fail("The token is not valid."));
+        }
+
+        return Task.FromResult(AuthenticateResult.Success(TicketOf(holder)));
     }
 
     /// <summary>Redirects page requests to the sign-in page, and returns 401 for all others.</summary>

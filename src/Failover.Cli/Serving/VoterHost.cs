@@ -150,7 +150,10 @@ internal sealed class VoterHost : IAsyncDisposable
             var given = new JsonConfigurationSource { Path = Path.GetFullPath(file) };
             given.ResolveFileProvider();
             sources.Insert(sources.IndexOf(usual[0]), given);
-            Array.ForEach(usual, source => sources.Remove(source));
+            foreach (var source in usual)
+            {
+                sources.Remove(source);
+            }
         }
 
         sources.Insert(0, new Microsoft.Extensions.Configuration.Memory.MemoryConfigurationSource
