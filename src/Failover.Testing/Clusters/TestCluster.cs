@@ -280,7 +280,11 @@ public sealed class TestCluster : IAsyncDisposable
     {
         // Pause all traffic first, so that members do not log each other's shutdown as a fault.
         var running = Running.ToArray();
-        Array.ForEach(running, member => Network.Pause(member.Name));
+        foreach (var member in running)
+        {
+            Network.Pause(member.Name);
+        }
+
         await Task.WhenAll(running.Select(member => CrashAsync(member.Name))).ConfigureAwait(false);
         for (var attempt = 1; Directory.Exists(_directory); attempt++)
         {

@@ -232,6 +232,9 @@ public sealed class FakeElection : ILeaderElection
     private void Publish(ElectionSnapshot snapshot)
     {
         Current = snapshot;
-        _watchers.ForEach(watcher => watcher.TryWrite(snapshot));
+        foreach (var watcher in _watchers)
+        {
+            watcher.TryWrite(snapshot);
+        }
     }
 }

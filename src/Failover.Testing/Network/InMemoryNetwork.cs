@@ -140,8 +140,16 @@ public sealed class InMemoryNetwork
             connections = [.. _connections.Where(connection => connection.Member == member)];
         }
 
-        Array.ForEach(listeners, listener => listener.Kill());
-        Array.ForEach(connections, connection => connection.Abort());
+        foreach (var listener in listeners)
+        {
+            listener.Kill();
+        }
+
+        foreach (var connection in connections)
+        {
+            connection.Abort();
+        }
+
         Resume(member);
     }
 

@@ -77,8 +77,15 @@ internal sealed partial class WindowsSignals(Process process, string? stopLine)
                 // The process has just exited.
             }
         }
-        else if (!GenerateConsoleCtrlEvent(CtrlBreakEvent, (uint)process.Id) && new Win32Exception() is var error && !process.HasExited)
+        else if (!GenerateConsoleCtrlEvent(CtrlBreakEvent, (uint)process.Id))
         {
+            // Read the error code before the next system call replaces it.
+            var error = new Win32Exception();
+            if (process.HasExited)
+            {
+                return;
+            }
+
             throw new InvalidOperationException(
                 $"Cannot send Ctrl+Break to process {process.Id}: {error.Message} Run this program in a console, or set " +
                 $"{nameof(ProcessSurroundings)}.{nameof(ProcessSurroundings.WindowsStopLine)}.",

@@ -59,9 +59,7 @@ internal sealed record ClusterSettings
 
         PartitionSets = partitionSets ?? FrozenDictionary<string, PartitionSet>.Empty;
         Groups = (groups ?? []).ToDictionary(group => group, group => options.Elections[group], StringComparer.OrdinalIgnoreCase);
-        Elections = options.Elections.SelectMany(election => PartitionSets.TryGetValue(election.Key, out var set)
-            ? set.Partitions.Select(partition => KeyValuePair.Create(partition.Election, election.Value))
-            : Groups.ContainsKey(election.Key) ? [] : [election]).ToDictionary();
+        Elections = ExpandElections(options);
         WarmUp = options.WarmUp;
         Timing = options.TimingFor(options.LeaseDuration);
         CrashDetection = options.CrashDetection;
@@ -187,5 +185,27 @@ internal sealed record ClusterSettings
 
         var application = string.Concat(Application.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
         return Path.Combine(root, "Failover", application.Length == 0 ? "application" : application, ClusterId, member);
+    }
+
+    /// <summary>Replaces each partition set by its partitions. Groups are omitted, because their elections are joined later.</summary>
+    private Dictionary<string, ElectionOptions> ExpandElections(FailoverOptions options)
+    {
+        Dictionary<string, ElectionOptions> elections = [];
+        foreach (var (name, election) in options.Elections)
+        {
+            if (PartitionSets.TryGetValue(name, out var set))
+            {
+                foreach (var partition in set.Partitions)
+                {
+                    elections.Add(partition.Election, election);
+                }
+            }
+            else if (!Groups.ContainsKey(name))
+            {
+                elections.Add(name, election);
+            }
+        }
+
+        return elections;
     }
 }

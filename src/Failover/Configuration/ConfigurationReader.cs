@@ -134,10 +134,16 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         ?? type.GetProperty(key, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)?.PropertyType;
 
     /// <summary>Returns the element type of a dictionary or a list, or null for any other type.</summary>
-    private static Type? ValueOf(Type type) =>
-        type == typeof(IList<string>) ? typeof(string)
-        : type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IDictionary<,>) ? type.GenericTypeArguments[1]
-        : null;
+    private static Type? ValueOf(Type type)
+    {
+        if (type == typeof(IList<string>))
+        {
+            return typeof(string);
+        }
+
+        var isDictionary = type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IDictionary<,>);
+        return isDictionary ? type.GenericTypeArguments[1] : null;
+    }
 
     private static bool IsSingleValue(Type type) => type == typeof(string) || type.IsValueType;
 
@@ -151,7 +157,8 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         {
             var plainType = Nullable.GetUnderlyingType(type) ?? type;
             var normalized = SettingValues.Normalize(value, plainType);
-            if ((IsQuoted(key, value) ? QuotesProblem : SettingValues.FindProblem(normalized, plainType)) is { } problem)
+            var problem = IsQuoted(key, value) ? QuotesProblem : SettingValues.FindProblem(normalized, plainType);
+            if (problem is not null)
             {
                 problems.Add(key, IsSecret(key) ? "…" : value, problem);
                 return;
@@ -168,18 +175,21 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     /// <summary>Treats the single value of a list as its only entry, which may hold several items.</summary>
     private void InspectList(string key, string value)
     {
-        var problem = IsQuoted(key, value) ? QuotesProblem
-            : value.Trim() is ['[', .., ']'] or ['{', .., '}'] ? "a single value cannot contain a JSON or YAML list. " + ListAdvice(key)
-            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberEntry.IsListOfNamed(value)
-                ? $"every voter needs a name. {ListAdvice(key)}"
-            : null;
-        if (problem is null)
+        if (IsQuoted(key, value))
         {
-            _values[$"{key}:0"] = value;
+            problems.Add(key, value, QuotesProblem);
+        }
+        else if (value.Trim() is ['[', .., ']'] or ['{', .., '}'])
+        {
+            problems.Add(key, value, $"a single value cannot contain a JSON or YAML list. {ListAdvice(key)}");
+        }
+        else if (IsKey(key, nameof(FailoverOptions.Members)) && !MemberEntry.IsListOfNamed(value))
+        {
+            problems.Add(key, value, $"every voter needs a name. {ListAdvice(key)}");
         }
         else
         {
-            problems.Add(key, value, problem);
+            _values[$"{key}:0"] = value;
         }
     }
 
@@ -204,14 +214,25 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     private static PropertyInfo[] SettingsOf(Type type) => type.GetProperties(BindingFlags.Public | BindingFlags.Instance);
 
     /// <summary>Returns the key below a type's section at which a setting of that name exists, or null.</summary>
-    private static string? FindBelow(Type type, string name) => SettingsOf(type).Select(setting => setting.PropertyType switch
+    private static string? FindBelow(Type type, string name)
     {
-        _ when IsKey(setting.Name, name) => setting.Name,
-        var below when IsSingleValue(ValueOf(below) ?? below) => null,
-        var below when FindBelow(ValueOf(below) ?? below, name) is { } key =>
-            $"{setting.Name}{(ValueOf(below) is null ? "" : ":NAME")}:{key}",
-        _ => null,
-    }).OfType<string>().MinBy(key => key.Split(':').Length);
+        List<string> keys = [];
+        foreach (var setting in SettingsOf(type))
+        {
+            var element = ValueOf(setting.PropertyType);
+            var below = element ?? setting.PropertyType;
+            if (IsKey(setting.Name, name))
+            {
+                keys.Add(setting.Name);
+            }
+            else if (!IsSingleValue(below) && FindBelow(below, name) is { } key)
+            {
+                keys.Add(element is null ? $"{setting.Name}:{key}" : $"{setting.Name}:NAME:{key}");
+            }
+        }
+
+        return keys.MinBy(key => key.Split(':').Length);
+    }
 
     private void ReportUnknown(string key, IConfigurationSection node, Type type)
     {

@@ -58,7 +58,15 @@ internal sealed class FailoverRegistrations
     /// <summary>Registers an election, a set or a group, and its defaults, which the configuration overrides.</summary>
     public void AddElection(string name, Action<ElectionOptions>? configure, bool isGroup = false)
     {
-        (isGroup ? Groups : OtherNames).Add(isGroup ? ElectionKey.NormalizeGroup(name) : name);
+        if (isGroup)
+        {
+            Groups.Add(ElectionKey.NormalizeGroup(name));
+        }
+        else
+        {
+            OtherNames.Add(name);
+        }
+
         ElectionNames.Add(name);
         _elections.Add(options =>
         {

@@ -51,10 +51,15 @@ internal static class IgnoredSettings
         _ => null,
     };
 
-    private static string? FindRestartSetting(ElectionOptions election) =>
-        election.RestartDelay != Defaults.RestartDelay ? nameof(election.RestartDelay)
-        : election.MaxRestartDelay != Defaults.MaxRestartDelay ? nameof(election.MaxRestartDelay)
-        : null;
+    private static string? FindRestartSetting(ElectionOptions election)
+    {
+        if (election.RestartDelay != Defaults.RestartDelay)
+        {
+            return nameof(election.RestartDelay);
+        }
+
+        return election.MaxRestartDelay != Defaults.MaxRestartDelay ? nameof(election.MaxRestartDelay) : null;
+    }
 
     /// <summary>The parts of a warning. The names of the elections go between the cause and the effect.</summary>
     private sealed record Ignored(string Key, string Cause, string Effect, string Fix);

@@ -91,14 +91,22 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     }
 
     /// <summary>Recognizes a URL and a list, so that the message names the actual mistake.</summary>
-    private static string? FindOtherForm(string text) =>
-        Url().Match(text) is { Success: true } url
-            ? "is a URL, but members do not use HTTP between them. " +
-                $"Specify the host and the cluster port, for example '{url.Groups[1].Value}:7101'."
-        : SeveralAddresses().IsMatch(text)
-            ? "contains several addresses. Separate the entries of Join and Members with commas, and give each entry of Members a name: " +
-                "n1=host1:7101,n2=host2:7101"
-        : null;
+    private static string? FindOtherForm(string text)
+    {
+        if (Url().Match(text) is { Success: true } url)
+        {
+            return "is a URL, but members do not use HTTP between them. " +
+                $"Specify the host and the cluster port, for example '{url.Groups[1].Value}:7101'.";
+        }
+
+        if (SeveralAddresses().IsMatch(text))
+        {
+            return "contains several addresses. Separate the entries of Join and Members with commas, " +
+                "and give each entry of Members a name: n1=host1:7101,n2=host2:7101";
+        }
+
+        return null;
+    }
 
     private static bool TryParseHost(
         string host, int port, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
@@ -136,15 +144,26 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     }
 
     /// <summary>Returns why other members cannot connect to an address, or null if they can.</summary>
-    private static string? FindProblem(IPAddress ip, string host) =>
-        ip.Equals(IPAddress.Any) || IsUnspecified(ip)
-            ? $"'{host}' is a wildcard. Use the address that the other members connect to."
-        : ip.IsIPv6LinkLocal
-            ? $"'{host}' is a link-local address: its interface name differs on each machine, so members cannot exchange it. " +
-                "Use a unique local address (fd…), a global address, or a host name."
-        : ip.IsIPv6Multicast || ip.Equals(IPAddress.Broadcast) || IsMulticast(ip)
-            ? $"'{host}' is a multicast or broadcast address. Use a single machine's address."
-        : null;
+    private static string? FindProblem(IPAddress ip, string host)
+    {
+        if (ip.Equals(IPAddress.Any) || IsUnspecified(ip))
+        {
+            return $"'{host}' is a wildcard. Use the address that the other members connect to.";
+        }
+
+        if (ip.IsIPv6LinkLocal)
+        {
+            return $"'{host}' is a link-local address: its interface name differs on each machine, so members cannot exchange it. " +
+                "Use a unique local address (fd…), a global address, or a host name.";
+        }
+
+        if (ip.IsIPv6Multicast || ip.Equals(IPAddress.Broadcast) || IsMulticast(ip))
+        {
+            return $"'{host}' is a multicast or broadcast address. Use a single machine's address.";
+        }
+
+        return null;
+    }
 
     private static bool IsUnspecified(IPAddress ip) =>
         ip.AddressFamily == AddressFamily.InterNetworkV6 && ip.GetAddressBytes().All(part => part == 0);

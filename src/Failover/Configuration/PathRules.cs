@@ -9,19 +9,40 @@ internal static partial class PathRules
     public static string? FindProblem(string path)
     {
         // Windows ignores trailing spaces.
-        var text = OperatingSystem.IsWindows() ? path.TrimEnd(' ') : path;
-        var problem =
-            text.Trim().Length < text.Length
-                ? "begins or ends with a space or a line break, which would be part of the name. Remove it."
-            : text[0] is '"' or '\'' || text[^1] is '"' or '\'' ? "the quotes would be part of the name. Remove them."
-            : Variable().Match(text) is { Success: true } variable
-                ? $"'{variable.Value}' is not expanded, so a directory of that name would be created. Use the actual path."
-            : Address().IsMatch(text) ? "is a URL. Use a file system path."
-            : !OperatingSystem.IsWindows() && WindowsPath().IsMatch(text) ? "is a Windows path, but this system is not Windows."
-            : null;
+        var problem = FindSyntaxProblem(OperatingSystem.IsWindows() ? path.TrimEnd(' ') : path);
         return problem is not null && Directory.Exists(path)
             ? $"{problem} That directory already exists as '{Path.GetFullPath(path)}'. It may contain data, so move it to the correct path."
             : problem;
+    }
+
+    private static string? FindSyntaxProblem(string path)
+    {
+        if (path.Trim().Length < path.Length)
+        {
+            return "begins or ends with a space or a line break, which would be part of the name. Remove it.";
+        }
+
+        if (path[0] is '"' or '\'' || path[^1] is '"' or '\'')
+        {
+            return "the quotes would be part of the name. Remove them.";
+        }
+
+        if (Variable().Match(path) is { Success: true } variable)
+        {
+            return $"'{variable.Value}' is not expanded, so a directory of that name would be created. Use the actual path.";
+        }
+
+        if (Address().IsMatch(path))
+        {
+            return "is a URL. Use a file system path.";
+        }
+
+        if (!OperatingSystem.IsWindows() && WindowsPath().IsMatch(path))
+        {
+            return "is a Windows path, but this system is not Windows.";
+        }
+
+        return null;
     }
 
     /// <summary>Matches what a shell, Windows or systemd would expand: ~, $NAME, ${NAME}, $(command), %NAME%, %S.</summary>

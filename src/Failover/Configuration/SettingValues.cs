@@ -35,12 +35,28 @@ internal static partial class SettingValues
             return null;
         }
 
-        return type.IsEnum ? $"must be one of {string.Join(", ", Enum.GetNames(type))}."
-            : type == typeof(TimeSpan) ? "is not a duration. Use hh:mm:ss.fff, for example 00:00:02.500."
-            : type == typeof(bool) ? "must be true or false."
-            : type == typeof(int) ? "must be a whole number of at most nine digits, without separators, for example 5."
-            : CanBind(value.Replace(',', '.'), type) ? $"is not a number. Use a decimal point: {value.Replace(',', '.')}."
-            : "is not a number.";
+        if (type.IsEnum)
+        {
+            return $"must be one of {string.Join(", ", Enum.GetNames(type))}.";
+        }
+
+        if (type == typeof(TimeSpan))
+        {
+            return "is not a duration. Use hh:mm:ss.fff, for example 00:00:02.500.";
+        }
+
+        if (type == typeof(bool))
+        {
+            return "must be true or false.";
+        }
+
+        if (type == typeof(int))
+        {
+            return "must be a whole number of at most nine digits, without separators, for example 5.";
+        }
+
+        var withPoint = value.Replace(',', '.');
+        return CanBind(withPoint, type) ? $"is not a number. Use a decimal point: {withPoint}." : "is not a number.";
     }
 
     /// <summary>Returns a warning if a valid value is easily misread, or null.</summary>
@@ -61,12 +77,26 @@ internal static partial class SettingValues
     }
 
     /// <summary>The binder does not accept group separators, so 0,02 must not pass as 2.</summary>
-    private static bool CanBind(string value, Type type) =>
-        type.IsEnum ? Enum.GetNames(type).Contains(value.Trim(), StringComparer.OrdinalIgnoreCase)
-        : type == typeof(bool) ? bool.TryParse(value, out _)
-        : type == typeof(TimeSpan) ? TimeSpan.TryParse(value, CultureInfo.InvariantCulture, out _)
-        : type == typeof(int) ? int.TryParse(value, CultureInfo.InvariantCulture, out _)
-        : type == typeof(double) && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+    private static bool CanBind(string value, Type type)
+    {
+        if (type.IsEnum)
+        {
+            return Enum.GetNames(type).Contains(value.Trim(), StringComparer.OrdinalIgnoreCase);
+        }
+
+        if (type == typeof(TimeSpan))
+        {
+            return TimeSpan.TryParse(value, CultureInfo.InvariantCulture, out _);
+        }
+
+        return Type.GetTypeCode(type) switch
+        {
+            TypeCode.Boolean => bool.TryParse(value, out _),
+            TypeCode.Int32 => int.TryParse(value, CultureInfo.InvariantCulture, out _),
+            TypeCode.Double => double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _),
+            _ => false,
+        };
+    }
 
     [GeneratedRegex(@"^\s*([0-9]{1,6}):([0-9]{1,6}):([0-9]{1,6}(?:\.[0-9]{1,7})?)\s*$")]
     private static partial Regex ClockTime();

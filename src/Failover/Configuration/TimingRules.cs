@@ -127,9 +127,9 @@ internal static class TimingRules
 
         // Derived timings grow with the lease, and so does the minimum.
         var enough = timing.MinLease;
-        while (options.TimingFor(enough).MinLease is var needed && needed > enough)
+        while (options.TimingFor(enough).MinLease > enough)
         {
-            enough = needed;
+            enough = options.TimingFor(enough).MinLease;
         }
 
         var alternative = timing.Lease < Timing.Default.Lease

@@ -121,10 +121,16 @@ internal sealed record VoterConfiguration
     };
 
     /// <summary>Sets the address of an initial voter, unless it has one.</summary>
-    public VoterConfiguration WithLocated(string member, EndPoint address) =>
-        UnknownAddress.Equals(Configured.GetValueOrDefault(member)) && Members.SetItem(member, address) is var members
-            ? WithHosts(HostsOf(members)) with { Members = members, Configured = Configured.SetItem(member, address) }
-            : this;
+    public VoterConfiguration WithLocated(string member, EndPoint address)
+    {
+        if (!UnknownAddress.Equals(Configured.GetValueOrDefault(member)))
+        {
+            return this;
+        }
+
+        var members = Members.SetItem(member, address);
+        return WithHosts(HostsOf(members)) with { Members = members, Configured = Configured.SetItem(member, address) };
+    }
 
     /// <summary>Records the hosts of current or former voters.</summary>
     public VoterConfiguration WithHosts(IEnumerable<KeyValuePair<string, string>>? hosts) =>

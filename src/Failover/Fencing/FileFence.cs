@@ -155,9 +155,17 @@ public static class FileFence
     {
         using var reader = new StreamReader(file, Encoding.ASCII, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
         var text = reader.ReadToEnd().Trim();
-        return text.Length == 0 ? 0
-            : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var highest) ? highest
-            : throw new InvalidDataException(
+        if (text.Length == 0)
+        {
+            return 0;
+        }
+
+        if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var highest))
+        {
+            throw new InvalidDataException(
                 $"'{file.Name}' does not contain the highest term of an election. Use a dedicated file for the fence.");
+        }
+
+        return highest;
     }
 }

@@ -63,13 +63,15 @@ internal sealed class OutageMonitor(
             return;
         }
 
-        if (Awaited() is var awaited && !awaited.SequenceEqual(_awaited))
+        var awaited = Awaited();
+        if (!awaited.SequenceEqual(_awaited))
         {
             _awaited = awaited;
             Restart();
         }
 
-        var isDue = TakeWarning(awaited.Count > 0 ? BootstrapTimeout : 2 * LeaseDuration > WarnAfter ? 2 * LeaseDuration : WarnAfter);
+        var outageDelay = 2 * LeaseDuration > WarnAfter ? 2 * LeaseDuration : WarnAfter;
+        var isDue = TakeWarning(awaited.Count > 0 ? BootstrapTimeout : outageDelay);
         var findings = await ProbeOthers(cancellationToken).ConfigureAwait(false);
         if (awaited.Count == 0 && timeProvider.GetElapsedTime(_since) >= LinkTimeout)
         {

@@ -41,9 +41,11 @@ internal sealed class LiveMembers(ClusterFeed feed, CurrentVoters current, Curre
         do
         {
             var changed = feed.NextChange;
-            if (Current is var members && last?.SequenceEqual(members) != true)
+            var members = Current;
+            if (last is null || !last.SequenceEqual(members))
             {
-                yield return last = members;
+                last = members;
+                yield return members;
             }
 
             await Task.WhenAny(changed, ended).WaitAsync(cancellationToken).ConfigureAwait(false);

@@ -82,11 +82,17 @@ internal sealed class Recovery(RecoveryStore store, SurvivorAddress address, Pre
 
     private string? Describe(RecoveryRequest request, string alive)
     {
-        string?[] remarks =
-        [
-            store.FindAbandonment() is { } abandoned ? $"replaces the recovery with terms from {abandoned.Successor.Floor}" : null,
-            !request.IsForced ? null : alive.Length > 0 ? $"forced, although {alive} accepted connections" : "forced",
-        ];
-        return string.Join("; ", remarks.OfType<string>()) is { Length: > 0 } text ? text : null;
+        List<string> remarks = [];
+        if (store.FindAbandonment() is { } abandoned)
+        {
+            remarks.Add($"replaces the recovery with terms from {abandoned.Successor.Floor}");
+        }
+
+        if (request.IsForced)
+        {
+            remarks.Add(alive.Length > 0 ? $"forced, although {alive} accepted connections" : "forced");
+        }
+
+        return remarks.Count > 0 ? string.Join("; ", remarks) : null;
     }
 }

@@ -54,9 +54,8 @@ internal sealed class VoterLocator(
             foreach (var member in found.Intersect(Missing))
             {
                 // Kubernetes publishes each pod of a headless Service as POD.SERVICE.
-                if (address is DnsEndPoint service
-                    && new DnsEndPoint($"{member}.{service.Host}", service.Port) is var pod
-                    && await RequestVotersAsync(pod, cancellationToken).ConfigureAwait(false) == member)
+                var pod = address is DnsEndPoint service ? new DnsEndPoint($"{member}.{service.Host}", service.Port) : null;
+                if (pod is not null && await RequestVotersAsync(pod, cancellationToken).ConfigureAwait(false) == member)
                 {
                     voters.Update(current => current.WithLocated(member, pod));
                 }

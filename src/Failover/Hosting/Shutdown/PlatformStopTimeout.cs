@@ -15,10 +15,22 @@ internal sealed record PlatformStopTimeout(string Platform, TimeSpan Default, st
     /// <param name="environment">Reads an environment variable.</param>
     public static PlatformStopTimeout? FindShort(TimeSpan hostTimeout, Func<string, string?> environment)
     {
-        var platform = environment("KUBERNETES_SERVICE_HOST") is not null ? Kubernetes
-            : environment("DOTNET_RUNNING_IN_CONTAINER") is not null ? Docker
-            : environment("NOTIFY_SOCKET") is not null ? Systemd
-            : null;
+        var platform = Detect(environment);
         return hostTimeout == Timeout.InfiniteTimeSpan || hostTimeout >= platform?.Default ? platform : null;
+    }
+
+    private static PlatformStopTimeout? Detect(Func<string, string?> environment)
+    {
+        if (environment("KUBERNETES_SERVICE_HOST") is not null)
+        {
+            return Kubernetes;
+        }
+
+        if (environment("DOTNET_RUNNING_IN_CONTAINER") is not null)
+        {
+            return Docker;
+        }
+
+        return environment("NOTIFY_SOCKET") is not null ? Systemd : null;
     }
 }

@@ -26,7 +26,12 @@ internal static class DirectoryAccess
             // Really missing, which the examination reports.
         }
 
-        foreach (var path in Directory.Exists(files.Root) ? files.FindStored() : [])
+        if (!Directory.Exists(files.Root))
+        {
+            return;
+        }
+
+        foreach (var path in files.FindStored())
         {
             CheckLink(path);
         }

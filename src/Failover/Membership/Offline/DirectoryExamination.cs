@@ -115,10 +115,10 @@ internal static class DirectoryExamination
         {
             return await OpenAsync(report, copy.Path, timeProvider, cancellationToken).ConfigureAwait(false);
         }
-        catch (Exception error) when (error.GetBaseException() is var cause && StorageErrors.IsSystemError(cause))
+        catch (Exception error) when (StorageErrors.IsSystemError(error.GetBaseException()))
         {
             // Only the copy is open, so this is a failure of the temporary directory.
-            throw ExaminationException.OfTemporaryDirectory(cause.Message, error);
+            throw ExaminationException.OfTemporaryDirectory(error.GetBaseException().Message, error);
         }
         catch (DataDirectoryException error)
         {
