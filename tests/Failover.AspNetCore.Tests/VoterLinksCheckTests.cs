@@ -28,7 +28,7 @@ public sealed class VoterLinksCheckTests : IDisposable
     public void Dispose() => _host.Dispose();
 
     [Fact]
-    public async Task It_waits_for_a_session_and_all_links_and_then_stays_healthy()
+    public async Task The_check_waits_for_a_session_and_all_links_and_then_stays_healthy()
     {
         await _host.StartAsync(Cancellation);
         Change(hasSession: false);
@@ -47,7 +47,7 @@ public sealed class VoterLinksCheckTests : IDisposable
     }
 
     [Fact]
-    public async Task It_waits_at_most_60_seconds_from_the_end_of_the_startup()
+    public async Task The_check_waits_at_most_60_seconds_from_the_end_of_the_startup()
     {
         Change(hasSession: true, "n7");
         Assert.Equal(HealthStatus.Unhealthy, (await CheckAsync()).Status);

@@ -47,7 +47,7 @@ public sealed class HAProxyTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task It_follows_a_handover_and_abandons_a_frozen_leader()
+    public async Task HAProxy_follows_a_handover_and_abandons_a_frozen_leader()
     {
         Assert.SkipWhen(Program is null, "haproxy is not installed (package haproxy).");
         await using var cluster = new RoutedCluster(TolerantTimings.ApplyWithStableCoordinator);

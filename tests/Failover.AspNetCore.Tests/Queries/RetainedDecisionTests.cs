@@ -27,7 +27,7 @@ public sealed class RetainedDecisionTests : IAsyncLifetime
     [InlineData("audit/decisions", "1")]
     [InlineData("audit/decisions?after=1", "")]
     [InlineData("audit/decisions?election=elsewhere", "")]
-    public async Task It_is_returned_wherever_the_records_need_not_form_a_chain(string path, string expected)
+    public async Task A_retained_decision_is_returned_wherever_the_records_need_not_form_a_chain(string path, string expected)
     {
         var records = await OperatorHost.ReadAsync(await _host.GetAsync("/failover/" + path));
 

@@ -186,7 +186,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task It_ends_when_the_pipe_is_closed()
+    public async Task Watch_ends_when_the_pipe_is_closed()
     {
         var cluster = new FakeCluster(records: 3);
         await using var member = await FakeMember.StartAsync(cluster);

@@ -90,7 +90,7 @@ public sealed class ManyCandidaciesTests
     }
 
     [Fact]
-    public void Leaves_and_their_releases_are_bounded_too()
+    public void Leaves_and_their_releases_in_flight_are_bounded()
     {
         LeadAndLeaveAll(Tenants.Length);
 

@@ -14,7 +14,7 @@ public sealed class UnboundSectionTests
     [InlineData("Members:n1", "Members")]
     [InlineData("Join", "Join")]
     [InlineData("JOIN:0", "Join")]
-    public void It_fails_and_names_the_missing_argument(string key, string named)
+    public void An_unbound_section_fails_and_names_the_missing_argument(string key, string named)
     {
         Action<IServiceCollection, IConfiguration>[] mistakes =
         [
