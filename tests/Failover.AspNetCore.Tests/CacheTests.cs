@@ -19,7 +19,7 @@ public sealed class CacheTests
     public async Task A_probe_fails_as_soon_as_the_member_has_lost_its_lease(string path, bool cachesBeforeRouting)
     {
         var (operations, elections, calls) = (new FakeOperations(), new FakeElections(), 0);
-        elections.Orders.IsLeader = true;
+        elections.Orders.Grant();
         await using var server = await LocalServer.StartAsync(
             app =>
             {
@@ -40,7 +40,7 @@ public sealed class CacheTests
         // One connection, so that a response is stored before the next request is handled.
         using var client = new HttpClient(new SocketsHttpHandler { MaxConnectionsPerServer = 1 }) { BaseAddress = new Uri(server.Address) };
         using var before = await client.GetAsync(path, Cancel);
-        elections.Orders.IsLeader = false;
+        elections.Orders.Lapse();
         operations.Change(status => status with { HasSession = false });
         using var after = await client.GetAsync(path, Cancel);
 

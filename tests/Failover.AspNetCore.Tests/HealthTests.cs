@@ -89,7 +89,11 @@ public sealed class HealthTests
         var operations = new FakeOperations();
         operations.Change(status => status with { HasSession = hasSession });
         var elections = new FakeElections();
-        elections.Orders.IsLeader = leads;
+        if (leads)
+        {
+            elections.Orders.Grant();
+        }
+
         var services = new ServiceCollection();
         services.AddLogging(logging => logging.ClearProviders());
         services.AddSingleton<IFailoverOperations>(operations);

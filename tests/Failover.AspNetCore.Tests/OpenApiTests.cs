@@ -53,7 +53,7 @@ public sealed class OpenApiTests : IAsyncLifetime
     public async Task Every_response_has_exactly_the_described_fields()
     {
         _host.Operations.Record("promoted");
-        _host.Elections.Orders.See(7, "n2", "http://n2");
+        _host.Elections.ElectOther(7, "n2", "http://n2");
         string[] paths =
         [
             "status", "elections", "elections/orders", "elections/orders/explain", "elections/orders/leader", "members", "requests",

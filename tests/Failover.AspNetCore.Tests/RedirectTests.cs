@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Failover.AspNetCore.Tests.Support;
+using Failover.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,7 +25,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task The_leader_handles_the_request()
     {
-        _host.Elections.Orders.IsLeader = true;
+        _host.Elections.Orders.Grant();
 
         Assert.Equal("/echo/a?b=c", await TextAsync("/echo/a?b=c"));
         Assert.Equal("inside", await TextAsync("/group/inside"));
@@ -36,7 +37,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [InlineData("https://n2/base/", "https://n2/base/echo/a%20b/%2Fc?d=%20e&failover-term=7")]
     public async Task Other_members_redirect_with_the_path_and_query(string address, string location)
     {
-        _host.Elections.Orders.See(7, "n2", address);
+        _host.Elections.ElectOther(7, "n2", address);
 
         var response = await _host.GetAsync("/echo/a%20b/%2Fc?d=%20e");
 
@@ -48,7 +49,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task Groups_and_posts_are_redirected_before_the_body_is_read()
     {
-        _host.Elections.Orders.See(7, "n2", "http://n2");
+        _host.Elections.ElectOther(7, "n2", "http://n2");
 
         Assert.Equal("http://n2/group/inside?failover-term=7", await LocationAsync(await _host.GetAsync("/group/inside")));
         Assert.Equal("http://n2/orders?failover-term=7", await LocationAsync(await _host.PostAsync("/orders", "no JSON at all")));
@@ -57,7 +58,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task A_path_cannot_redirect_to_another_host()
     {
-        _host.Elections.Orders.See(7, "n2", "http://n2");
+        _host.Elections.ElectOther(7, "n2", "http://n2");
 
         Assert.Equal("n2", new Uri(await LocationAsync(await _host.GetAsync("/echo//attacker.example/%5C%5Cattacker.example"))).Host);
     }
@@ -65,7 +66,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task A_substituted_election_is_used_everywhere()
     {
-        var election = new Failover.Testing.FakeElection("jobs");
+        var election = new FakeElection("jobs");
         election.ElectOther("n2", "http://n2.example");
         await using var host = await OperatorHost.StartBareAsync(
             services =>
@@ -100,7 +101,8 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task A_recorded_leader_without_a_lease_does_not_redirect_to_itself()
     {
-        _host.Elections.Orders.See(7, "n1", "http://n1", isSelf: true);
+        _host.Elections.Orders.Grant();
+        _host.Elections.Orders.Lapse();
 
         await OperatorHost.ReadProblemAsync(await _host.GetAsync("/echo/a"), HttpStatusCode.ServiceUnavailable);
     }
@@ -112,7 +114,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [InlineData("javascript:alert(1)")]
     public async Task A_leader_without_an_http_address_is_reported(string? address)
     {
-        _host.Elections.Orders.See(7, "n2", address);
+        _host.Elections.ElectOther(7, "n2", address);
 
         var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync("/echo/a"), HttpStatusCode.ServiceUnavailable);
 
@@ -122,7 +124,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [Fact]
     public async Task Each_redirect_leads_to_a_later_term_so_no_loop_is_possible()
     {
-        _host.Elections.Orders.See(7, "n2", "http://n2");
+        _host.Elections.ElectOther(7, "n2", "http://n2");
 
         Assert.Equal("http://n2/echo/a?b=c&failover-term=7", await LocationAsync(await _host.GetAsync("/echo/a?b=c&failover-term=6")));
         await OperatorHost.ReadProblemAsync(await _host.GetAsync("/echo/a?b=c&failover-term=7"), HttpStatusCode.ServiceUnavailable);
@@ -136,7 +138,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [InlineData("?failover-term=x", "/echo/a?failover-term=x")]
     public async Task The_application_does_not_see_the_term(string query, string seen)
     {
-        _host.Elections.Orders.IsLeader = true;
+        _host.Elections.Orders.Grant();
 
         Assert.Equal(seen, await TextAsync("/echo/a" + query));
     }

@@ -79,7 +79,7 @@ public sealed class HAProxyTests : IAsyncDisposable
     public async Task A_former_leader_that_passed_the_last_check_causes_503_instead_of_a_redirect()
     {
         Assert.SkipWhen(Program is null, "haproxy is not installed (package haproxy).");
-        var election = new Failover.Testing.FakeElection(Election);
+        var election = new FakeElection(Election);
         election.ElectOther("n2", "http://internal.invalid");
         await using var server = await LocalServer.StartAsync(
             app =>

@@ -18,12 +18,11 @@ public sealed class LeaderRouteTests : IAsyncLifetime
     {
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusAsync(method, "is-leader"));
 
-        _host.Elections.Orders.IsLeader = true;
+        _host.Elections.Orders.Grant();
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(method, "is-leader"));
 
         // Named in the log, without a lease: not leading.
-        _host.Elections.Orders.IsLeader = false;
-        _host.Elections.Orders.See(8, "n1", "http://n1", isSelf: true);
+        _host.Elections.Orders.Lapse();
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusAsync(method, "is-leader"));
     }
 
@@ -34,7 +33,7 @@ public sealed class LeaderRouteTests : IAsyncLifetime
         Assert.NotNull(vacant.Headers.RetryAfter);
         await OperatorHost.ReadProblemAsync(vacant, HttpStatusCode.ServiceUnavailable);
 
-        _host.Elections.Orders.See(8, "n2", "http://n2:80");
+        _host.Elections.ElectOther(8, "n2", "http://n2:80");
         var leader = await OperatorHost.ReadAsync(await _host.GetAsync("/failover/elections/orders/leader"));
 
         Assert.Equal("n2", leader.GetProperty("member").GetString());

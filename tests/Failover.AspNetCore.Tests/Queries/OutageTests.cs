@@ -1,5 +1,6 @@
 using System.Net;
 using Failover.AspNetCore.Tests.Support;
+using Failover.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -15,7 +16,7 @@ public sealed class OutageTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _host = await OperatorHost.StartAsync(routes: app => app.MapGet("/work", () => "done").RedirectToLeader("orders"));
-        _host.Elections.Orders.See(8, "n2", "http://n2:80");
+        _host.Elections.ElectOther(8, "n2", "http://n2:80");
     }
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();
@@ -58,7 +59,7 @@ public sealed class OutageTests : IAsyncLifetime
     public async Task An_election_that_a_test_substitutes_is_not_affected()
     {
         var substitute = new FakeElection("orders");
-        substitute.See(1, "n9", null);
+        substitute.ElectOther("n9");
         await using var host = await OperatorHost.StartAsync(
             services: services => services.AddKeyedSingleton<ILeaderElection>("orders", substitute));
         host.Operations.Change(status => status with { HasSession = false });
