@@ -67,6 +67,12 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         }
 
         const string AllPassedOver = "every candidate was rejected, or its request timed out";
+        if (!ApprovalRules.OneOperatorDecides(election))
+        {
+            // One operator cannot promote here, and no request is open. A rejection applies only to the session that was rejected.
+            return new Obstacle($"{AllPassedOver}; restart a candidate to get a new request", $"elections {election.Name}");
+        }
+
         return new Obstacle(AllPassedOver, $"promote {election.Name} {eligible[0]} --reason TEXT");
 
         bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);

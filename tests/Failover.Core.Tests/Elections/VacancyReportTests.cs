@@ -28,6 +28,17 @@ public sealed class VacancyReportTests
     }
 
     [Fact]
+    public void A_promotion_is_not_suggested_if_the_policy_requires_several_approvals()
+    {
+        var state = WithOpenRequest(Approved(approvals: 2))
+            .Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "r1")))
+            .Open("c", "c")
+            .Apply(new Command.RejectRequest("e", 2, 1, Operator("bob", "r2")));
+
+        AssertReport(state, "its request timed out; restart a candidate to get a new request", "elections e");
+    }
+
+    [Fact]
     public void A_service_failure_is_reported_and_a_repeated_one_is_marked_as_recurring()
     {
         const string Reason = "the database has seen term 6";
