@@ -35,7 +35,7 @@ public sealed class ReaderThreadTests : IAsyncLifetime
         var outbound = await _client.ConnectWithReaderThreadAsync(address, Token);
         var accepted = (await _listener.AcceptAsync(Token))!;
         _connections.AddRange([outbound, accepted]);
-        accepted.SetReaderPriority(ReaderPriority.Normal);
+        await DecideAsync(outbound, accepted, ReaderPriority.Normal);
 
         Assert.False(await IsReadOnThreadPoolAsync(outbound, accepted));
         Assert.False(await IsReadOnThreadPoolAsync(accepted, outbound));
@@ -47,11 +47,22 @@ public sealed class ReaderThreadTests : IAsyncLifetime
     public async Task Closing_ends_the_thread_and_does_not_look_like_the_close_of_the_peer(bool aborts)
     {
         var (outbound, accepted) = await ConnectAsync(ReaderPriority.Normal);
-        await IsReadOnThreadPoolAsync(outbound, accepted);
+        await Eventually.TrueAsync(() => _server.Readers.Count == 1);
 
         await Task.Run(aborts ? () => accepted.Abort() : accepted.Dispose, Token).SoonAsync();
 
         await Assert.ThrowsAsync<ClosedLocallyException>(async () => await accepted.Input.ReadAsync(Token));
+        await Eventually.TrueAsync(() => _server.Readers.Count == 0);
+    }
+
+    [Fact]
+    public async Task A_reset_by_the_peer_ends_the_thread()
+    {
+        var (outbound, accepted) = await ConnectAsync(ReaderPriority.Normal);
+
+        outbound.Abort();
+
+        await accepted.Closed.CancelledAsync().SoonAsync();
         await Eventually.TrueAsync(() => _server.Readers.Count == 0);
     }
 
@@ -76,8 +87,6 @@ public sealed class ReaderThreadTests : IAsyncLifetime
         var session = await ConnectAsync(ReaderPriority.Normal);
         var raft = await ConnectAsync(ReaderPriority.High);
 
-        // As after a handshake, the priority applies from the next read.
-        await IsReadOnThreadPoolAsync(raft.Outbound, raft.Accepted);
         await Eventually.TrueAsync(() => !raft.Accepted.LacksReaderThread);
         Assert.False(await IsReadOnThreadPoolAsync(raft.Outbound, raft.Accepted));
         await IsReadOnThreadPoolAsync(session.Outbound, session.Accepted);
@@ -112,8 +121,22 @@ public sealed class ReaderThreadTests : IAsyncLifetime
     {
         var outbound = await _client.ConnectAsync(_listener.EndPoint, Token);
         var accepted = (await _listener.AcceptAsync(Token))!;
-        accepted.SetReaderPriority(priority);
         _connections.AddRange([outbound, accepted]);
+        await DecideAsync(outbound, accepted, priority);
         return (outbound, accepted);
+    }
+
+    /// <summary>Sets the priority, and sends a message, because a read that is pending on the pool stays there.</summary>
+    private async Task DecideAsync(Connection outbound, Connection accepted, ReaderPriority priority)
+    {
+        accepted.SetReaderPriority(priority);
+        if (priority == ReaderPriority.None)
+        {
+            return;
+        }
+
+        var getsThread = priority == ReaderPriority.High || _server.Readers.Count < ReaderThreads.MaxShared;
+        await IsReadOnThreadPoolAsync(outbound, accepted);
+        await Eventually.TrueAsync(() => !getsThread || !accepted.LacksReaderThread);
     }
 }

@@ -25,9 +25,15 @@ internal sealed class SocketConnection : Connection
         Socket = socket;
         _threads = threads;
         _priority = priority;
-        socket.Blocking = false;
+        socket.Blocking = !PollsBeforeReading;
         StartReceiving();
     }
+
+    /// <summary>
+    /// On Unix, an asynchronous send makes the socket non-blocking, so a reader thread waits in a poll. Windows can mix a blocking read
+    /// with asynchronous operations at no cost.
+    /// </summary>
+    public static bool PollsBeforeReading => !OperatingSystem.IsWindows();
 
     public override Socket Socket { get; }
 
@@ -109,7 +115,11 @@ internal sealed class SocketConnection : Connection
     {
         for (var priority = _priority; priority != ReaderPriority.None; priority = _priority)
         {
-            Socket.Poll(priority == ReaderPriority.Undecided ? UndecidedWait : Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
+            if (PollsBeforeReading)
+            {
+                Socket.Poll(priority == ReaderPriority.Undecided ? UndecidedWait : Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
+            }
+
             var count = Socket.Receive(buffer.Span, SocketFlags.None, out var error);
             if (error == SocketError.Success)
             {

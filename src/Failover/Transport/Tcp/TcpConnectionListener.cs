@@ -50,7 +50,10 @@ internal sealed class TcpConnectionListener(Socket socket, ReaderThreads readers
         try
         {
             SocketTuning.Configure(accepted);
-            return new SocketConnection(accepted, readers, ReaderPriority.Undecided);
+
+            // A thread in a blocking read could not leave a connection that turns out not to need it.
+            var priority = SocketConnection.PollsBeforeReading ? ReaderPriority.Undecided : ReaderPriority.None;
+            return new SocketConnection(accepted, readers, priority);
         }
         catch (SocketException)
         {
