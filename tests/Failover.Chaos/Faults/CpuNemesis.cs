@@ -15,7 +15,17 @@ internal sealed class CpuNemesis : INemesis
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
     public IReadOnlyList<FaultKind> Kinds { get; } =
-        [FaultKind.StarveLeader, FaultKind.StarveCoordinator, FaultKind.StarveAll, FaultKind.StutterLeader, FaultKind.BlockLeaderPool, FaultKind.BlockCoordinatorPool, FaultKind.BlockAllPools];
+    [
+        FaultKind.StarveLeader,
+        FaultKind.StarveCoordinator,
+        FaultKind.StarveAll,
+        FaultKind.StutterLeader,
+        FaultKind.BlockLeaderPool,
+        FaultKind.BlockCoordinatorPool,
+        FaultKind.BlockAllPools,
+        FaultKind.BlockPoolsPastLease,
+        FaultKind.BlockPoolsPastLimit,
+    ];
 
     public IReadOnlyList<string> Settings => [];
 
@@ -26,21 +36,39 @@ internal sealed class CpuNemesis : INemesis
     public async Task InjectAsync(Arena arena, Injection injection)
     {
         var (leader, coordinator) = await arena.RolesAsync();
-        injection.Begin($"{leader} led, {coordinator} coordinated, for {injection.Fault.Length.TotalMilliseconds:F0} ms");
+        var length = LengthOf(injection.Fault);
+        injection.Begin($"{leader} led, {coordinator} coordinated, for {length.TotalMilliseconds:F0} ms");
         await (injection.Fault.Kind switch
         {
             FaultKind.StarveLeader => StarveAsync(arena, injection, leader),
             FaultKind.StarveCoordinator => StarveAsync(arena, injection, coordinator),
             FaultKind.StarveAll => StarveAsync(arena, injection, [.. arena.Names]),
             FaultKind.StutterLeader => StutterAsync(arena, injection, leader),
-            FaultKind.BlockLeaderPool => BlockAsync(arena, injection, leader),
-            FaultKind.BlockCoordinatorPool => BlockAsync(arena, injection, coordinator),
-            FaultKind.BlockAllPools => BlockAsync(arena, injection, [.. arena.Names]),
+            FaultKind.BlockLeaderPool => BlockAsync(arena, injection, length, leader),
+            FaultKind.BlockCoordinatorPool => BlockAsync(arena, injection, length, coordinator),
+            FaultKind.BlockAllPools => BlockAsync(arena, injection, length, [.. arena.Names]),
+            FaultKind.BlockPoolsPastLease or FaultKind.BlockPoolsPastLimit =>
+                BlockAsync(arena, injection, length, ChooseTargets(arena, injection, leader, coordinator)),
             _ => throw new ArgumentOutOfRangeException(nameof(injection), injection.Fault.Kind, "not a fault of this group"),
         });
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    private static TimeSpan LengthOf(Fault fault) => fault.Kind switch
+    {
+        FaultKind.BlockPoolsPastLease => TimeSpan.FromSeconds(5) * ChaosSettings.Pace,
+        FaultKind.BlockPoolsPastLimit => TimeSpan.FromSeconds(20) * ChaosSettings.Pace,
+        _ => fault.Length,
+    };
+
+    private static string[] ChooseTargets(Arena arena, Injection injection, string leader, string coordinator)
+    {
+        string[][] choices = [[leader], [coordinator], [.. arena.Names]];
+        var targets = choices[injection.Fault.Choice % choices.Length];
+        injection.Detail += $", in {string.Join(' ', targets)}";
+        return targets;
+    }
 
     private async Task StarveAsync(Arena arena, Injection injection, params string[] members)
     {
@@ -51,7 +79,7 @@ internal sealed class CpuNemesis : INemesis
     }
 
     /// <summary>Safety rule 5: a leader that cannot renew its lease must be notified of the expiry in time.</summary>
-    private async Task BlockAsync(Arena arena, Injection injection, params string[] members)
+    private async Task BlockAsync(Arena arena, Injection injection, TimeSpan length, params string[] members)
     {
         var controls = members.Select(member => (Member: member, Control: arena.Hooks[member])).ToArray();
         var before = controls.Sum(member => member.Control[MemberControl.EndsWatched]);
@@ -59,10 +87,10 @@ internal sealed class CpuNemesis : INemesis
         {
             control[MemberControl.LatestTokenMilliseconds] = 0;
             control[MemberControl.Blocks] = 0;
-            Volatile.Write(ref control[MemberControl.BlockMilliseconds], (int)injection.Fault.Length.TotalMilliseconds);
+            Volatile.Write(ref control[MemberControl.BlockMilliseconds], (int)length.TotalMilliseconds);
         }
 
-        await arena.PassAsync(injection.Fault.Length);
+        await arena.PassAsync(length);
         foreach (var (member, control) in controls)
         {
             injection.Check(

@@ -149,6 +149,12 @@ internal enum FaultKind
     /// <summary>Every member's thread pool is filled with blocking work.</summary>
     BlockAllPools,
 
+    /// <summary>The thread pool of the leader, the coordinator or every member is blocked for longer than a lease: 5 s.</summary>
+    BlockPoolsPastLease,
+
+    /// <summary>The same pools are blocked for longer than <c>MaxThreadPoolDelay</c> and a lease together: 20 s.</summary>
+    BlockPoolsPastLimit,
+
     /// <summary>Members are restarted one by one with a different lease duration, and the leader is frozen partway through.</summary>
     ChangeLease,
 
