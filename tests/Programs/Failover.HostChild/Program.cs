@@ -18,6 +18,11 @@ if (args is ["burst", .. var settings])
     return await BurstHost.RunAsync(settings);
 }
 
+if (args is ["starving", .. var options])
+{
+    return await StarvingHost.RunAsync(options);
+}
+
 // A small application for the tests to signal and to starve. Its arguments are settings, such as --Failover:DataDirectory=PATH.
 // With --Tenants=COUNT it runs one election per tenant instead.
 var builder = Host.CreateApplicationBuilder(args);

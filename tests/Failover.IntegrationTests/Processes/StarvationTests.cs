@@ -1,0 +1,181 @@
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>Real processes whose thread pools run no work for longer than a lease. Tests at default timings need an idle machine.</summary>
+[Collection<MemberProcesses>]
+public sealed class StarvationTests
+{
+    /// <summary>More than the 32 connections that a member reads on dedicated threads.</summary>
+    private const int ManyMembers = 36;
+
+    private static readonly TimeSpan Spike = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Outage = TimeSpan.FromSeconds(20);
+
+    /// <summary>Long enough for a lease to expire even if the coordinator confirms renewals for a while.</summary>
+    private static readonly TimeSpan CoordinatorSpike = TimeSpan.FromSeconds(7);
+
+    [Fact]
+    public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_host_names() =>
+        StarveAllAsync(new() { UsesTls = true, Host = "localhost" });
+
+    [MoreFact]
+    public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_addresses() => StarveAllAsync(new() { UsesTls = true });
+
+    [MoreFact]
+    public Task A_spike_in_all_members_ends_no_leadership_with_host_names() => StarveAllAsync(new() { Host = "localhost" });
+
+    [MoreFact]
+    public Task A_spike_in_all_members_ends_no_leadership_at_default_timings() => StarveAllAsync(new() { Settings = [] });
+
+    [MoreFact]
+    public async Task Members_recover_from_a_spike_during_which_an_entry_was_in_progress()
+    {
+        await using var cluster = new StarvingCluster();
+        await StartWithNonVotingCandidatesAsync(cluster);
+        var crashed = cluster.SharedLeader!;
+
+        // The coordinator proposes an entry for the crash, which it cannot commit without its pool.
+        await cluster.StarveAsync(Spike, [.. cluster.Running.Except([crashed.Process])]);
+        await cluster.KillAsync(crashed.Process);
+        await cluster.UntilStarvationEndsAsync();
+
+        await cluster.SettleAsync();
+        Assert.True(cluster.SharedLeader!.Term > crashed.Term);
+        cluster.AssertNoOverlap();
+    }
+
+    [Fact]
+    public async Task A_leader_that_is_starved_for_longer_than_the_limit_is_replaced()
+    {
+        await using var cluster = new StarvingCluster
+        {
+            Settings = [.. StarvingCluster.TolerantSettings, "--Failover:MaxThreadPoolDelay=00:00:04"],
+        };
+        await StartWithNonVotingCandidatesAsync(cluster);
+
+        await ReplaceStarvedLeaderAsync(cluster);
+    }
+
+    [MoreFact]
+    public async Task A_non_voting_leader_that_is_starved_for_20_seconds_is_replaced_and_rejoins()
+    {
+        await using var cluster = new StarvingCluster { Settings = [] };
+        await StartWithNonVotingCandidatesAsync(cluster);
+
+        await ReplaceStarvedLeaderAsync(cluster);
+
+        await cluster.UntilStarvationEndsAsync();
+        await cluster.SettleAsync();
+        cluster.AssertNoOverlap();
+    }
+
+    [MoreFact]
+    public async Task A_voting_leader_that_is_starved_for_20_seconds_is_replaced_and_rejoins()
+    {
+        await using var cluster = new StarvingCluster { Settings = [] };
+        cluster.StartVoters(areCandidates: true);
+        await cluster.SettleAsync();
+
+        await ReplaceStarvedLeaderAsync(cluster);
+
+        await cluster.UntilStarvationEndsAsync();
+        await cluster.SettleAsync();
+        cluster.AssertNoOverlap();
+    }
+
+    [MoreFact]
+    public async Task A_starved_coordinator_costs_no_healthy_member_its_lease()
+    {
+        await using var cluster = new StarvingCluster();
+        await StartWithNonVotingCandidatesAsync(cluster);
+
+        await StarveCoordinatorAsync(cluster, CoordinatorSpike);
+    }
+
+    [MoreFact]
+    public async Task A_coordinator_that_is_starved_for_20_seconds_costs_no_healthy_member_its_lease()
+    {
+        await using var cluster = new StarvingCluster();
+        await StartWithNonVotingCandidatesAsync(cluster);
+
+        await StarveCoordinatorAsync(cluster, Outage);
+    }
+
+    [Fact]
+    public async Task A_starved_coordinator_costs_no_healthy_member_its_lease_when_a_leader_crashes()
+    {
+        await using var cluster = new StarvingCluster();
+        await StartWithNonVotingCandidatesAsync(cluster);
+        var crashed = cluster.SharedLeader!;
+
+        await StarveCoordinatorAsync(cluster, CoordinatorSpike, crashed.Process);
+
+        Assert.True(cluster.SharedLeader!.Term > crashed.Term);
+    }
+
+    [MoreFact]
+    public async Task A_starved_coordinator_with_more_connections_than_threads_costs_no_healthy_member_its_lease()
+    {
+        await using var cluster = new StarvingCluster();
+        cluster.StartVoters();
+        cluster.Join("many", copies: ManyMembers);
+        await cluster.SettleAsync();
+
+        await StarveCoordinatorAsync(cluster, CoordinatorSpike);
+    }
+
+    private static async Task StartWithNonVotingCandidatesAsync(StarvingCluster cluster)
+    {
+        cluster.StartVoters();
+        cluster.Join("n1", isCandidate: true);
+        cluster.Join("n2", isCandidate: true);
+        await cluster.SettleAsync();
+    }
+
+    /// <summary>Every voter and a non-voting member lead an election.</summary>
+    private static async Task StarveAllAsync(StarvingCluster cluster)
+    {
+        await using var disposal = cluster;
+        cluster.StartVoters();
+        cluster.Join("n1");
+        await cluster.SettleAsync();
+        var held = cluster.Held;
+
+        await cluster.StarveAsync(Spike, cluster.Running);
+        await cluster.UntilStarvationEndsAsync();
+        await cluster.SettleAsync();
+
+        cluster.AssertStillHeld(held);
+    }
+
+    private static async Task ReplaceStarvedLeaderAsync(StarvingCluster cluster)
+    {
+        var starved = cluster.SharedLeader!;
+        var healthy = cluster.Held.Where(each => each.Process != starved.Process).ToArray();
+
+        await cluster.StarveAsync(Outage, starved.Process);
+        await cluster.UntilAsync(() => cluster.SharedLeader?.Term > starved.Term);
+
+        Assert.True(cluster.IsStarving(starved.Process), $"The leader was not replaced while it was starved.\n{cluster.Describe()}");
+        Assert.NotEqual(starved.Process, cluster.SharedLeader!.Process);
+        cluster.AssertStillHeld(healthy);
+        cluster.AssertNoOverlap();
+    }
+
+    private static async Task StarveCoordinatorAsync(StarvingCluster cluster, TimeSpan length, string? crashing = null)
+    {
+        var coordinator = cluster.Coordinator;
+        var healthy = cluster.Held.Where(each => each.Process != coordinator && each.Process != crashing).ToArray();
+
+        await cluster.StarveAsync(length, coordinator);
+        if (crashing is not null)
+        {
+            await cluster.KillAsync(crashing);
+        }
+
+        await cluster.UntilStarvationEndsAsync();
+        await cluster.SettleAsync();
+
+        cluster.AssertStillHeld(healthy);
+        cluster.AssertNoOverlap();
+    }
+}

@@ -1,0 +1,232 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Security.Cryptography.X509Certificates;
+using Failover.Testing;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>
+/// Three voters and any non-voting members, as processes whose thread pools can be starved. Each member leads a dedicated election, and
+/// some are candidates in <see cref="SharedElection"/>.
+/// </summary>
+internal sealed class StarvingCluster : IAsyncDisposable
+{
+    public const string SharedElection = "shared";
+
+    /// <summary>A lease that outlasts the stalls of a busy machine, and is still shorter than the starvation in any test.</summary>
+    public static readonly string[] TolerantSettings =
+    [
+        "--Failover:LeaseDuration=00:00:04",
+        "--Failover:ElectionTimeoutLower=00:00:00.5",
+        "--Failover:ElectionTimeoutUpper=00:00:00.7",
+        "--Failover:RequestTimeout=00:00:00.15",
+        "--Failover:ConnectTimeout=00:00:00.15",
+    ];
+
+    /// <summary>How long the log must stay unchanged before no entry is assumed to be in progress.</summary>
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(1.5);
+
+    private readonly TempDirectory _directory = new();
+    private readonly Dictionary<string, ReservedPort> _ports = Voters.ToDictionary(voter => voter, _ => new ReservedPort());
+    private readonly Dictionary<string, MemberProcess> _processes = [];
+    private readonly ConcurrentDictionary<string, View> _views = [];
+    private readonly ConcurrentDictionary<string, PoolState> _pools = [];
+    private readonly ConcurrentDictionary<(string Process, string Election, long Term), ReportedLeadership> _leaderships = [];
+    private readonly ConcurrentQueue<string> _log = [];
+    private readonly Dictionary<string, int> _copies = [];
+    private readonly HashSet<string> _candidates = [];
+    private TestAuthority? _authority;
+
+    private enum PoolState
+    {
+        Free,
+        Starving,
+        Recovering,
+        NotStarved,
+    }
+
+    public static IReadOnlyList<string> Voters { get; } = ["v1", "v2", "v3"];
+
+    public string[] Settings { get; init; } = TolerantSettings;
+
+    public string Host { get; init; } = "127.0.0.1";
+
+    /// <summary>With TLS, the voters accept only <c>n1</c> as a non-voting member.</summary>
+    public bool UsesTls { get; init; }
+
+    /// <summary>The processes that are running.</summary>
+    public string[] Running => [.. _processes.Keys];
+
+    public string Coordinator => _views[Voters[0]].Coordinator;
+
+    /// <summary>The leaderships that running processes hold.</summary>
+    public ReportedLeadership[] Held => [.. _leaderships.Values.Where(each => each.IsHeld && _processes.ContainsKey(each.Process))];
+
+    public ReportedLeadership? SharedLeader => Held.Where(each => each.Election == SharedElection).MaxBy(each => each.Term);
+
+    public void StartVoters(bool areCandidates = false)
+    {
+        foreach (var voter in Voters)
+        {
+            string[] members = [.. _ports.Select(port => $"--Failover:Members:{port.Key}={Host}:{port.Value.Number}")];
+            Start(voter, areCandidates, copies: 1, [$"--Failover:DataDirectory={_directory.PathOf(voter)}", .. members]);
+        }
+    }
+
+    /// <summary>Starts a process with one or more non-voting members.</summary>
+    public void Join(string name, bool isCandidate = false, int copies = 1) =>
+        Start(name, isCandidate, copies, [.. _ports.Values.Select((port, place) => $"--Failover:Join:{place}={Host}:{port.Number}")]);
+
+    /// <summary>Waits until every election has a leader, and all processes have had the same coordinator and log for a while.</summary>
+    public async Task SettleAsync()
+    {
+        View? agreed = null;
+        var since = 0L;
+        await UntilAsync(() =>
+        {
+            var current = FindAgreedView();
+            if (current is null || current != agreed)
+            {
+                (agreed, since) = (current, TimeProvider.System.GetTimestamp());
+            }
+
+            return TimeProvider.System.GetElapsedTime(since) >= QuietPeriod;
+        });
+    }
+
+    /// <summary>Returns when no worker is left in the thread pools of the processes.</summary>
+    public async Task StarveAsync(TimeSpan length, params string[] processes)
+    {
+        foreach (var process in processes)
+        {
+            _pools[process] = PoolState.Free;
+            await _processes[process].WriteLineAsync($"{(int)length.TotalMilliseconds}");
+        }
+
+        await UntilAsync(() => processes.All(process => _pools[process] != PoolState.Free));
+    }
+
+    public bool IsStarving(string process) => _pools[process] == PoolState.Starving;
+
+    /// <summary>Waits for the end of every starvation, and checks that no work item ran during it.</summary>
+    public async Task UntilStarvationEndsAsync()
+    {
+        await UntilAsync(() => !_pools.Values.Contains(PoolState.Starving));
+        Assert.DoesNotContain(PoolState.NotStarved, _pools.Values);
+    }
+
+    public async Task KillAsync(string process)
+    {
+        _processes.Remove(process, out var killed);
+        await killed!.DisposeAsync();
+    }
+
+    public Task UntilAsync(Func<bool> condition) => Eventually.TrueAsync(condition, Describe);
+
+    /// <summary>Asserts that the leaderships have never ended.</summary>
+    public void AssertStillHeld(IEnumerable<ReportedLeadership> leaderships)
+    {
+        var lost = leaderships.Where(each => !_leaderships[(each.Process, each.Election, each.Term)].IsHeld).ToArray();
+        Assert.True(lost.Length == 0, $"Lost: {string.Join(", ", lost.Select(each => each.Election))}\n{Describe()}");
+    }
+
+    /// <summary>Asserts that each term had one leader, and began after the earlier terms of its election had ended.</summary>
+    public void AssertNoOverlap()
+    {
+        foreach (var election in _leaderships.Values.GroupBy(each => each.Election))
+        {
+            var terms = election.OrderBy(each => each.Term).ToArray();
+            foreach (var (earlier, later) in terms.Zip(terms.Skip(1)))
+            {
+                Assert.True(earlier.Term < later.Term && earlier.LastHeldAt < later.BeganAt, $"{earlier} overlaps {later}\n{Describe()}");
+            }
+        }
+    }
+
+    public string Describe() => string.Join('\n', [.. _views.Select(view => $"{view}"), .. _log.TakeLast(150)]);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var process in _processes.Values)
+        {
+            await process.DisposeAsync();
+        }
+
+        foreach (var port in _ports.Values)
+        {
+            port.Dispose();
+        }
+
+        _directory.Dispose();
+    }
+
+    private static long Parse(string number) => long.Parse(number, CultureInfo.InvariantCulture);
+
+    private View? FindAgreedView()
+    {
+        var elections = Running.Sum(process => _copies[process]) + (Running.Any(_candidates.Contains) ? 1 : 0);
+        var views = Running.Select(process => _views.GetValueOrDefault(process)).Distinct().ToArray();
+        return Held.Length == elections && views is [{ Coordinator: not "-" } agreed] ? agreed : null;
+    }
+
+    private void Start(string name, bool isCandidate, int copies, string[] role)
+    {
+        _copies[name] = copies;
+        if (isCandidate)
+        {
+            _candidates.Add(name);
+        }
+
+        _processes[name] = MemberProcess.Start(
+            name,
+            Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll"),
+            [
+                "starving",
+                $"--Failover:Member={name}",
+                "--Failover:WarmUp=false",
+                $"--Shared={isCandidate}",
+                $"--Copies={copies}",
+                .. role,
+                .. Settings,
+                .. UsesTls ? IssueCertificate(name) : [],
+            ],
+            line => Read(name, line));
+    }
+
+    private string[] IssueCertificate(string member)
+    {
+        _authority ??= new TestAuthority();
+        var (authority, certificate) = (_directory.PathOf($"{member}-ca.crt"), _directory.PathOf($"{member}.pfx"));
+        File.WriteAllText(authority, _authority.Root.ExportCertificatePem());
+        File.WriteAllBytes(certificate, _authority.Issue(member).Export(X509ContentType.Pkcs12));
+        string[] settings = [$"--Failover:Tls:Authority={authority}", $"--Failover:Tls:Certificate={certificate}"];
+        return Voters.Contains(member) ? [.. settings, "--Failover:Tls:JoiningMembers:0=n1"] : settings;
+    }
+
+    private void Read(string process, string line)
+    {
+        switch (line.Split(' '))
+        {
+            case ["view", var coordinator, var index]:
+                _views[process] = new View(coordinator, Parse(index));
+                return;
+            case ["leadership", var election, var term, var isHeld, var beganAt, var lastHeldAt]:
+                _leaderships[(process, election, Parse(term))] =
+                    new ReportedLeadership(process, election, Parse(term), bool.Parse(isHeld), Parse(beganAt), Parse(lastHeldAt));
+                return;
+            case ["starving"]:
+                _pools[process] = PoolState.Starving;
+                break;
+            case ["recovering"]:
+                _pools[process] = PoolState.Recovering;
+                break;
+            case ["not-starved"]:
+                _pools[process] = PoolState.NotStarved;
+                break;
+        }
+
+        _log.Enqueue($"{process}: {line}");
+    }
+
+    private sealed record View(string Coordinator, long Index);
+}
