@@ -51,7 +51,6 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
     public string Host { get; init; } = "127.0.0.1";
 
-    /// <summary>With TLS, the voters accept only <c>n1</c> as a non-voting member.</summary>
     public bool UsesTls { get; init; }
 
     /// <summary>The processes that are running.</summary>
@@ -198,9 +197,8 @@ internal sealed class StarvingCluster : IAsyncDisposable
         _authority ??= new TestAuthority();
         var (authority, certificate) = (_directory.PathOf($"{member}-ca.crt"), _directory.PathOf($"{member}.pfx"));
         File.WriteAllText(authority, _authority.Root.ExportCertificatePem());
-        File.WriteAllBytes(certificate, _authority.Issue(member).Export(X509ContentType.Pkcs12));
-        string[] settings = [$"--Failover:Tls:Authority={authority}", $"--Failover:Tls:Certificate={certificate}"];
-        return Voters.Contains(member) ? [.. settings, "--Failover:Tls:JoiningMembers:0=n1"] : settings;
+        File.WriteAllBytes(certificate, _authority.Issue($"failover://failover/{member}").Export(X509ContentType.Pkcs12));
+        return [$"--Failover:Tls:Authority={authority}", $"--Failover:Tls:Certificate={certificate}"];
     }
 
     private void Read(string process, string line)
