@@ -10,7 +10,7 @@ internal sealed class TokenBuckets(int maxPerMinute, TimeProvider clock)
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    /// <summary>A script that sends requests sequentially is throttled instead of rejected, unless the limit is below one a second.</summary>
+    /// <summary>Sequential requests are throttled instead of rejected, unless the limit is below one a second.</summary>
     private readonly TimeSpan _maxWait = maxPerMinute < SecondsPerMinute ? TimeSpan.Zero : TimeSpan.FromSeconds(5);
 
     private readonly long _createdAt = clock.GetTimestamp();
