@@ -77,13 +77,19 @@ internal static class ComparedSuite
             }
         }
 
-        if (results.FirstOrDefault(result => result.Key.Arguments[0] == Contender.OfEtcd).Value is { } reference)
+        var otherBuilds = wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(name => MemberBuild.Parse(name).Name);
+        foreach (var (reference, referenceTimes) in results)
         {
+            if (reference.Arguments[0] != Contender.OfEtcd && !otherBuilds.Contains(reference.Name))
+            {
+                continue;
+            }
+
             Console.WriteLine();
-            PrintHeader(["Median relative to etcd's", .. Faults.Select(fault => fault.What)]);
+            PrintHeader([$"Median relative to {reference.Name}", .. Faults.Select(fault => fault.What)]);
             foreach (var contender in new[] { Contender.Failover, Contender.ShortLease })
             {
-                var ratios = results[contender].Zip(reference, (own, etcds) => own.Median / etcds.Median);
+                var ratios = results[contender].Zip(referenceTimes, (own, other) => own.Median / other.Median);
                 PrintRow([contender.Name, .. ratios.Select(ratio => ratio.ToString("F2", CultureInfo.InvariantCulture))]);
             }
         }

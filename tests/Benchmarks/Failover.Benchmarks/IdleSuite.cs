@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Failover.Benchmarks.Servers;
 
@@ -27,11 +26,8 @@ internal static class IdleSuite
 
             // The JIT optimizes the code of heartbeats and renewals only after they have run for a while.
             await Task.Delay(duration, TimeProvider.System);
-            var before = systems.ConvertAll(system => Usage.Of(system.Name, system.Processes));
-            var began = Stopwatch.GetTimestamp();
-            await Task.Delay(duration, TimeProvider.System);
-            Usage[] usages = [.. systems.Zip(before, (system, earlier) => Usage.Of(system.Name, system.Processes).Since(earlier))];
-            Print(usages, Stopwatch.GetElapsedTime(began) * ClusterSize);
+            var usages = await ProcessUsage.MeasureAsync(systems.ConvertAll(system => system.Processes), duration);
+            Print([.. systems.Select(system => system.Name)], usages, duration * ClusterSize);
         }
         finally
         {
@@ -39,12 +35,12 @@ internal static class IdleSuite
         }
     }
 
-    private static void Print(Usage[] usages, TimeSpan memberTime)
+    private static void Print(string[] systems, ProcessUsage[] usages, TimeSpan memberTime)
     {
         var reference = usages[^1];
-        Console.WriteLine($"| System | CPU per member (% of a core) | Relative to {reference.System} | Resident memory per member (MB) |");
+        Console.WriteLine($"| System | CPU per member (% of a core) | Relative to {systems[^1]} | Resident memory per member (MB) |");
         Console.WriteLine("| --- | --- | --- | --- |");
-        foreach (var (system, cpuTime, residentBytes, _) in usages)
+        foreach (var (system, (cpuTime, residentBytes, _)) in systems.Zip(usages))
         {
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
@@ -52,10 +48,16 @@ internal static class IdleSuite
                 $"{residentBytes / 1e6 / ClusterSize:F0} |"));
         }
 
+        PrintThreads(systems, usages, memberTime);
+    }
+
+    /// <summary>Prints the threads that woke up, grouped by name.</summary>
+    public static void PrintThreads(string[] systems, ProcessUsage[] usages, TimeSpan memberTime)
+    {
         Console.WriteLine();
         Console.WriteLine("| System | Threads | Wake-ups per member and second | CPU per member (% of a core) |");
         Console.WriteLine("| --- | --- | --- | --- |");
-        foreach (var usage in usages)
+        foreach (var (system, usage) in systems.Zip(usages))
         {
             var rows = usage.Threads
                 .GroupBy(thread => thread.Name)
@@ -68,28 +70,8 @@ internal static class IdleSuite
             foreach (var (name, wakeUps, share) in rows)
             {
                 Console.WriteLine(
-                    string.Create(CultureInfo.InvariantCulture, $"| {usage.System} | {name} | {wakeUps:F1} | {share * 100:F2} |"));
+                    string.Create(CultureInfo.InvariantCulture, $"| {system} | {name} | {wakeUps:F1} | {share * 100:F2} |"));
             }
         }
-    }
-
-    /// <summary>The totals of a system's processes. Unlike <c>Threads</c>, <c>CpuTime</c> includes threads that have exited.</summary>
-    private sealed record Usage(string System, TimeSpan CpuTime, long ResidentBytes, ThreadUsage[] Threads)
-    {
-        public static Usage Of(string system, int[] processes)
-        {
-            var (cpuTime, residentBytes) = (TimeSpan.Zero, 0L);
-            foreach (var id in processes)
-            {
-                using var process = Process.GetProcessById(id);
-                cpuTime += process.TotalProcessorTime;
-                residentBytes += process.WorkingSet64;
-            }
-
-            return new Usage(system, cpuTime, residentBytes, [.. processes.SelectMany(ThreadUsage.Of)]);
-        }
-
-        public Usage Since(Usage earlier) =>
-            this with { CpuTime = CpuTime - earlier.CpuTime, Threads = [.. Threads.Select(thread => thread.Since(earlier.Threads))] };
     }
 }

@@ -3,12 +3,14 @@ using Failover.Benchmarks;
 
 // Measures member processes on loopback, with default settings. docs/reference/benchmarks.md describes the suites.
 //   [RUNS [NAME=PROGRAM...]]                         every kind of failover, startup and idle cost
+//   cli RUNS SECONDS NAME=CLI...                     idle voters and commands of builds of the CLI, alongside etcd
 //   coordinator [KILLS]                              replacing a killed coordinator
 //   idle [SECONDS [NAME=PROGRAM...]]                 CPU time, wake-ups and memory of idle members, alongside etcd
 //   joined [RUNS]                                    non-voting members
 //   leases [SECONDS [idle|busy]]                     needless failovers with short leases
 //   scale [[MEMBERSx]ELECTIONS...] [NAME=PROGRAM...] many elections
 //   tls [RUNS]                                       failover with and without TLS
+//   wrapper SECONDS NAME=CLI...                      wake-ups of an idle "failover run", alongside a non-voting member
 // The suites start this same program as their members.
 if (args is ["member", var name, var directory, .. var ports])
 {
@@ -41,6 +43,10 @@ await (args switch
     ["joined", ..] => JoinedSuite.RunAsync(NumberAt(1, 20)),
     ["coordinator", ..] => CoordinatorSuite.RunAsync(NumberAt(1, 100)),
     ["idle", ..] => IdleSuite.RunAsync(TimeSpan.FromSeconds(NumberAt(1, 60)), [.. args.Skip(2).Select(MemberBuild.Parse)]),
+    ["cli", var runs, var seconds, .. var builds] =>
+        CliSuite.RunAsync(Number(runs), TimeSpan.FromSeconds(Number(seconds)), [.. builds.Select(MemberBuild.Parse)]),
+    ["wrapper", var seconds, .. var builds] =>
+        WrapperSuite.RunAsync(TimeSpan.FromSeconds(Number(seconds)), [.. builds.Select(MemberBuild.Parse)]),
     ["leases", _, "idle" or "busy"] => LeaseSuite.RunAsync(TimeSpan.FromSeconds(Number(args[1])), [args[2] == "busy"]),
     ["leases"] or ["leases", _] => LeaseSuite.RunAsync(TimeSpan.FromSeconds(NumberAt(1, 600)), [false, true]),
     _ => Suite.RunAsync(NumberAt(0, 20), args.Length > 1 ? [.. args.Skip(1).Select(MemberBuild.Parse)] : [MemberBuild.Own]),
