@@ -63,7 +63,7 @@ def build() -> Path:
 class Demo:
     def __init__(self, cli: Path, cleanup: ExitStack) -> None:
         self.cleanup = cleanup
-        self.failover = ["dotnet", str(cli)]
+        self.failover = ["dotnet", str(cli)] if cli.suffix == ".dll" else [str(cli)]
 
         # On Windows, a killed process can keep its files open for a moment.
         temporary = tempfile.TemporaryDirectory(prefix="failover-python-", ignore_cleanup_errors=sys.platform == "win32")
@@ -192,9 +192,10 @@ class Demo:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--policy", type=str.lower, choices=["automatic", "operator-approved"], default="automatic")
-    parser.add_argument("--cli", type=Path, help="use this Failover.Cli.dll instead of building it")
+    parser.add_argument("--cli", type=Path, help="use this Failover.Cli.dll or native failover executable instead of building the CLI")
     arguments = parser.parse_args()
-    if shutil.which("dotnet") is None:
+    is_native = arguments.cli is not None and arguments.cli.suffix != ".dll"
+    if not is_native and shutil.which("dotnet") is None:
         sys.exit("dotnet was not found. Install the .NET 10 SDK, and add it to PATH.")
     for number in STOP_SIGNALS:
         signal.signal(number, exit_on_signal)

@@ -1,0 +1,100 @@
+# Builds the NuGet packages and the native CLI for a tag such as v1.2.0, and attaches them to a draft release.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+
+permissions:
+  contents: read
+
+env:
+  DOTNET_NOLOGO: "1"
+  DOTNET_CLI_TELEMETRY_OPTOUT: "1"
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  packages:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - name: Check that the tag matches the version
+        run: |
+          version=$(dotnet msbuild src/Failover -getProperty:VersionPrefix)
+          [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "The tag is $GITHUB_REF_NAME, but VersionPrefix is $version."; exit 1; }
+      - run: dotnet pack src/Packages.slnf -c Release -o packages
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: packages/*
+          if-no-files-found: error
+
+  native:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Native AOT does not compile across operating systems. A Linux executable needs at least the glibc that it was built with.
+        include:
+          - { runtime: linux-x64, os: ubuntu-22.04 }
+          - { runtime: linux-arm64, os: ubuntu-22.04-arm }
+          - { runtime: osx-arm64, os: macos-latest }
+          - { runtime: win-x64, os: windows-latest }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      RUNTIME: ${{ matrix.runtime }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native
+      - run: native/failover --version
+      - if: runner.os == 'Linux'
+        run: .ci/native native/failover
+      - name: Archive
+        run: |
+          mkdir archives
+          cp LICENSE native
+          cd native
+          if [ "$RUNNER_OS" = Windows ]; then
+            7z a "../archives/failover-$RUNTIME.zip" failover.exe LICENSE
+          else
+            tar -czf "../archives/failover-$RUNTIME.tar.gz" failover LICENSE
+          fi
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.runtime }}
+          path: archives/*
+          if-no-files-found: error
+
+  release:
+    needs: [packages, native]
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          path: files
+          merge-multiple: true
+      - name: Create a draft release
+        working-directory: files
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          sha256sum -- * > ../SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "$GITHUB_REF_NAME" --notes "" ./* ../SHA256SUMS
