@@ -99,6 +99,24 @@ public sealed class ReaderThreadTests : IAsyncLifetime
         await Eventually.TrueAsync(() => !session.Accepted.LacksReaderThread);
     }
 
+    [Fact]
+    public async Task Connections_that_follow_each_other_share_threads()
+    {
+        const int Connections = 50;
+        var threads = new ReaderThreads();
+        HashSet<Thread> used = [];
+        for (var i = 0; i < Connections; i++)
+        {
+            var ran = new TaskCompletionSource<Thread>(TaskCreationOptions.RunContinuationsAsynchronously);
+            Assert.True(threads.TryRun(ReaderPriority.Undecided, () => ran.SetResult(Thread.CurrentThread)));
+            used.Add(await ran.Task.SoonAsync());
+            await Eventually.TrueAsync(() => threads.Count == 0);
+        }
+
+        // A thread that has been idle for seconds exits, which can happen on a busy machine.
+        Assert.InRange(used.Count, 1, Connections / 2);
+    }
+
     /// <summary>Sends one byte to a waiting reader, and returns where the reader continues.</summary>
     private static async Task<bool> IsReadOnThreadPoolAsync(Connection sender, Connection receiver)
     {

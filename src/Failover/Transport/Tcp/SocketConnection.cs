@@ -16,7 +16,7 @@ internal sealed class SocketConnection : Connection
     private volatile ReaderPriority _priority;
     private volatile bool _isReadOnThreadPool;
 
-    /// <summary>The thread that was started last. It exits as soon as the receive loop waits for anything else than this socket.</summary>
+    /// <summary>The latest reader thread. It leaves the connection when the receive loop waits for anything but this socket.</summary>
     private volatile Thread? _reader;
 
     public SocketConnection(Socket socket, ReaderThreads threads, ReaderPriority priority)
@@ -49,7 +49,7 @@ internal sealed class SocketConnection : Connection
         }
 
         // Tried for every read, so that a connection gets a thread once another has ended.
-        if (_priority != ReaderPriority.None && TryReceiveOnNewThread(buffer) is { } received)
+        if (_priority != ReaderPriority.None && TryReceiveOnReaderThread(buffer) is { } received)
         {
             _isReadOnThreadPool = false;
             return new ValueTask<int>(received);
@@ -91,10 +91,10 @@ internal sealed class SocketConnection : Connection
     }
 
     /// <summary>Returns null if no thread is available.</summary>
-    private Task<int>? TryReceiveOnNewThread(Memory<byte> buffer)
+    private Task<int>? TryReceiveOnReaderThread(Memory<byte> buffer)
     {
         var received = new TaskCompletionSource<int>();
-        return _threads.TryStart(_priority, () => _ = ForwardAsync()) ? received.Task : null;
+        return _threads.TryRun(_priority, () => _ = ForwardAsync()) ? received.Task : null;
 
         async Task ForwardAsync()
         {

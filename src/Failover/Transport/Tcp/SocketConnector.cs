@@ -4,19 +4,12 @@ using System.Net.Sockets;
 namespace Failover.Transport;
 
 /// <summary>Connects a socket to one of several IP addresses. Thread-safe.</summary>
-internal sealed class SocketConnector
+/// <param name="threads">
+/// Connects synchronously on one of these, for a socket that will have a reader thread (see <see cref="SocketConnection"/>). Null connects
+/// asynchronously.
+/// </param>
+internal sealed class SocketConnector(ReaderThreads? threads)
 {
-    public static readonly SocketConnector Asynchronous =
-        new(static (socket, address, cancellationToken) => socket.ConnectAsync(address, cancellationToken).AsTask());
-
-    /// <summary>Blocks a new thread instead, for a socket that will have a reader thread (see <see cref="SocketConnection"/>).</summary>
-    public static readonly SocketConnector Blocking = new(static (socket, address, cancellationToken) => Task.Factory.StartNew(
-        () => Connect(socket, address, cancellationToken), cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default));
-
-    private readonly Func<Socket, IPEndPoint, CancellationToken, Task> _connect;
-
-    private SocketConnector(Func<Socket, IPEndPoint, CancellationToken, Task> connect) => _connect = connect;
-
     /// <summary>Prefers any other error to "connection refused", which may be reported only if every address refuses.</summary>
     public static SocketException? PreferNonRefusal(SocketException? one, SocketException? other) =>
         one is null || (other is not null && one.SocketErrorCode == SocketError.ConnectionRefused) ? other : one;
@@ -25,19 +18,43 @@ internal sealed class SocketConnector
     public Task<ConnectResult> TryConnectAsync(IPEndPoint[] addresses, CancellationToken cancellationToken) =>
         addresses is [var only] ? TryConnectAsync(only, cancellationToken) : RaceAsync(addresses, cancellationToken);
 
-    private static void Connect(Socket socket, IPEndPoint address, CancellationToken cancellationToken)
+    private static void Connect(Socket socket, IPEndPoint address, TaskCompletionSource connected, CancellationToken cancellationToken)
     {
+        Exception? failure = null;
         try
         {
             using var cancellation = cancellationToken.Register(() => socket.Close(timeout: 0));
             socket.Connect(address);
         }
-        catch (Exception) when (cancellationToken.IsCancellationRequested)
+        catch (Exception error)
         {
-            // The error comes from closing the socket, so it must not count as the peer's refusal (rule 6).
+            failure = error;
         }
 
-        cancellationToken.ThrowIfCancellationRequested();
+        // An error that comes from closing the socket must not count as the peer's refusal (rule 6).
+        if (cancellationToken.IsCancellationRequested)
+        {
+            connected.SetCanceled(cancellationToken);
+        }
+        else if (failure is not null)
+        {
+            connected.SetException(failure);
+        }
+        else
+        {
+            connected.SetResult();
+        }
+    }
+
+    private Task ConnectAsync(Socket socket, IPEndPoint address, CancellationToken cancellationToken)
+    {
+        var connected = new TaskCompletionSource();
+        if (threads is not null && threads.TryRun(ReaderPriority.High, () => Connect(socket, address, connected, cancellationToken)))
+        {
+            return connected.Task;
+        }
+
+        return socket.ConnectAsync(address, cancellationToken).AsTask();
     }
 
     private async Task<ConnectResult> RaceAsync(IPEndPoint[] addresses, CancellationToken cancellationToken)
@@ -80,7 +97,7 @@ internal sealed class SocketConnector
         {
             SocketTuning.Configure(socket);
             SocketTuning.ReportRefusalAtOnce(socket);
-            var connecting = _connect(socket, address, cancellationToken);
+            var connecting = ConnectAsync(socket, address, cancellationToken);
             await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var error = connecting.Exception?.InnerException as SocketException;
             if (error is null)

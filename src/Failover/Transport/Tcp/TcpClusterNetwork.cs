@@ -21,13 +21,13 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     /// <inheritdoc />
     public async ValueTask<Connection> ConnectWithReaderThreadAsync(EndPoint endpoint, CancellationToken cancellationToken)
     {
-        var socket = await ConnectSocketAsync(endpoint, SocketConnector.Blocking, cancellationToken).ConfigureAwait(false);
+        var socket = await ConnectSocketAsync(endpoint, new SocketConnector(Readers), cancellationToken).ConfigureAwait(false);
         return new SocketConnection(socket, Readers, ReaderPriority.High);
     }
 
     /// <summary>Connects as <see cref="ConnectAsync"/> does, and leaves reading to the caller.</summary>
     public ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
-        ConnectSocketAsync(endpoint, SocketConnector.Asynchronous, cancellationToken);
+        ConnectSocketAsync(endpoint, new SocketConnector(threads: null), cancellationToken);
 
     public async Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken)
     {
