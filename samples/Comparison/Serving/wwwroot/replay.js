@@ -77,10 +77,15 @@ function show(number, isPlaying) {
 
 const toggle = () => index === shown.replay.frames.length - 1 ? show(0, true) : show(index, timer === null);
 
-function open() {
+function listClusters() {
   columns = available;
-  [shown] = columns;
   replace($('replay-clusters'), columns.map(({ mode, title }) => Object.assign(make('button', title), { type: 'button', value: mode })));
+  for (const button of $('replay-clusters').children) button.setAttribute('aria-current', button.value === shown.mode);
+}
+
+function open() {
+  [shown] = available;
+  listClusters();
   openView('replay');
   show(0, true);
   $('play').focus();
@@ -89,6 +94,9 @@ function open() {
 export function offerReplay(snapshot, { result }) {
   available = result ? snapshot.columns.filter(column => column.replay) : [];
   $('replay').hidden = !available.length;
+
+  // The other cluster's election can end after the replay was opened.
+  if (shown && currentView() === 'replay' && available.length > columns.length) listClusters();
 }
 
 $('replay').addEventListener('click', open);
