@@ -110,7 +110,7 @@ internal sealed class SupervisedLoop(string name, Func<CancellationToken, Task> 
         }
 
         // Setting the period restarts it.
-        var interval = Interval!();
+        var interval = TimerGrid.Align(Interval!(), time);
         if (interval != ticks.Period)
         {
             ticks.Period = interval;

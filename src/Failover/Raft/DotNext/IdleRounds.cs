@@ -1,3 +1,5 @@
+using Failover.Diagnostics;
+
 namespace Failover.Raft;
 
 /// <summary>
@@ -28,7 +30,7 @@ internal sealed class IdleRounds(Func<bool> isIdle, TimeProvider time)
             return;
         }
 
-        await released.WaitAsync(Interval, time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await released.WaitAsync(TimerGrid.Align(Interval, time), time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!released.IsCompleted)
         {
             // All followers continue together, so that none accumulates a queue of rounds.
