@@ -5,10 +5,15 @@ internal static class ReleaseReasons
 {
     public const string Shutdown = "the host is stopping";
 
+    public const string Leave = "the member left the election";
+
     private const string ShutdownOfEarlierReleases = "the member stops";
 
     private static readonly string[] DisplayedShutdowns =
         [DisplayText.Vacancy(VacancyCause.HandedOver, Shutdown), DisplayText.Vacancy(VacancyCause.HandedOver, ShutdownOfEarlierReleases)];
+
+    /// <summary>Whether the stored reason of a release shows that the leader left the election.</summary>
+    public static bool IsLeave(string? reason) => reason == Leave;
 
     /// <summary>Classifies the reason with which the explanation of a vacancy begins.</summary>
     public static ReleaseReason Of(ElectionStatus election) =>

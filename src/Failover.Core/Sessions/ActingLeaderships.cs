@@ -9,8 +9,6 @@ internal sealed class ActingLeaderships(
 {
     public const string MemberIsStopping = "the member is stopping";
 
-    public const string HasLeft = "the member left the election";
-
     /// <summary>The longest time for which a slow leader service delays the other releases of a stopping member.</summary>
     private static readonly TimeSpan MaxHoldTime = TimeSpan.FromMilliseconds(250);
 
@@ -56,7 +54,7 @@ internal sealed class ActingLeaderships(
 
         if (isStopping || (NameSyntax.GroupOf(election) is not null && !candidacy.Has(election)))
         {
-            var reason = isStopping ? MemberIsStopping : HasLeft;
+            var reason = isStopping ? MemberIsStopping : ReleaseReasons.Leave;
             var message = new SessionMessage.Released(election, term, VacancyCause.HandedOver, reason, 0);
             _released[election] = new PendingRelease(message, IsForShutdown: isStopping);
             channel.SendIfOpen(message);
@@ -159,7 +157,7 @@ internal sealed class ActingLeaderships(
         _earlyRequests.Remove(election);
         if (_acting.TryGetValue(election, out var acting))
         {
-            RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, HasLeft, 0));
+            RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, ReleaseReasons.Leave, 0));
         }
     }
 

@@ -1,7 +1,6 @@
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Operations;
-using Failover.Sessions;
 using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
@@ -58,7 +57,7 @@ internal sealed class RequestReporter(DriverContext context, ILogger logger)
     private static bool IsPlanned(ElectionState? election) => election switch
     {
         { Cause: VacancyCause.Operator } => PlanMark.Find(election.Reason) is not null,
-        { Cause: VacancyCause.HandedOver, Reason: ActingLeaderships.HasLeft } => true,
+        { Cause: VacancyCause.HandedOver } when ReleaseReasons.IsLeave(election.Reason) => true,
         { Cause: VacancyCause.HandedOver, Last: { } last } => PlanTexts.IsDrainRelease(election.Reason, last.Leader.Member),
         _ => false,
     };

@@ -1,5 +1,5 @@
 using Failover.Administration;
-using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Tests.Administration;
 
@@ -98,7 +98,7 @@ public sealed class BatchedAlertTests
     [Fact]
     public void A_request_after_a_leave_is_reported_only_if_the_vacancy_lasts()
     {
-        _scene.Vacate(VacancyCause.HandedOver, ActingLeaderships.HasLeft, "tenant~deleted", "tenant~kept");
+        _scene.Vacate(VacancyCause.HandedOver, ReleaseReasons.Leave, "tenant~deleted", "tenant~kept");
         _scene.OpenRequest("tenant~deleted", "tenant~kept");
         Assert.Empty(_scene.Until(10));
         _scene.Remove("tenant~deleted");

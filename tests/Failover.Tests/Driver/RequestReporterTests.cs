@@ -46,7 +46,7 @@ public sealed class RequestReporterTests : IDisposable
     [Fact]
     public void A_request_after_a_leave_is_no_warning_at_first()
     {
-        Open(count: 1, VacancyCause.HandedOver, ActingLeaderships.HasLeft);
+        Open(count: 1, VacancyCause.HandedOver, ReleaseReasons.Leave);
 
         Assert.Empty(TakeWarnings(afterMs: 4_999));
     }

@@ -1,6 +1,6 @@
 using Failover.Elections;
 using Failover.Operations;
-using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Administration;
 
@@ -65,7 +65,7 @@ internal sealed class WatchedVacancy
     {
         // Replicas leave a deleted key at different moments, and the request disappears with the last one. Only the recorded reason
         // distinguishes a leave from other handovers.
-        { Cause: VacancyCause.HandedOver, Reason: ActingLeaderships.HasLeft } => _lastingAt,
+        { Cause: VacancyCause.HandedOver } when ReleaseReasons.IsLeave(election.Reason) => _lastingAt,
         { Cause: VacancyCause.HandedOver or VacancyCause.Operator, Request.IsEscalated: false } => now + PlannedRequestDelay,
         _ => now,
     };
