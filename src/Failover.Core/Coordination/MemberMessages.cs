@@ -31,11 +31,9 @@ internal static class MemberMessages
                 }
 
                 return true;
-            case SessionMessage.Released { Election: var releasedElection } when !MayExist(term, releasedElection):
-            case SessionMessage.Position { Election: var reportedElection }
-                when !term.Reports.IsKnown(reportedElection)
-                    && !term.Partitions.IsPending(link.Id, reportedElection)
-                    && !term.Rejections.Has(link.Id, reportedElection):
+            case SessionMessage.Released released when !MayExist(term, released.Election):
+                return false;
+            case SessionMessage.Position position when !MayKeepPosition(term, link, position.Election):
                 return false;
             case SessionMessage.Began began:
                 term.Releases.Began(began.Election, began.Term);
@@ -80,6 +78,10 @@ internal static class MemberMessages
         term.Reports.IsKnown(election)
         || ((term.InFlight is not null || term.HasProposalFailed) && term.Releases.HasRoomFor(election));
 
+    /// <summary>Whether the election exists, or a pending or rejected registration may still create it.</summary>
+    private static bool MayKeepPosition(CoordinatorTerm term, Link link, string election) =>
+        term.Reports.IsKnown(election) || term.Partitions.IsPending(link.Id, election) || term.Rejections.Has(link.Id, election);
+
     private static void Register(CoordinatorTerm term, Link link, SessionMessage.Registrations registrations)
     {
         term.Groups.Register(link.Id, registrations.Items);
@@ -92,6 +94,8 @@ internal static class MemberMessages
 
         term.HandOvers.Register(link.Id, registrations.Items.Concat(registrations.PartitionSets?.Select(set => set.Settings) ?? []));
         link.HasRegistered |= registrations.IsLast;
+
+        // Joins are too frequent to check all policies after each. PolicySettings examines the elections that they change instead.
         if (registrations.IsLast || !registrations.Items.Any(item => NameSyntax.GroupOf(item.Election) is not null))
         {
             term.Policies.Invalidate();

@@ -14,7 +14,10 @@ internal sealed class CandidacyQueue(RenewalTracker renewals, int maxInFlight)
     /// </summary>
     private const int MaxRenewalsInFlight = 4;
 
+    /// <summary>Has every waiting election, in the order of sending. It may also have removed ones, which are skipped.</summary>
     private readonly Queue<string> _order = [];
+
+    /// <summary>The elections whose join or leave has yet to be sent.</summary>
     private readonly HashSet<string> _waiting = [];
 
     /// <summary>The waiting elections whose message was sent before. A repetition is not verified, so that it is not endless.</summary>

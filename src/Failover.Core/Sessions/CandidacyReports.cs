@@ -114,6 +114,7 @@ internal sealed class CandidacyReports
         }
     }
 
+    /// <summary>Handles the rejection of an election, a partition set or a whole group, whose name ends with <c>*</c>.</summary>
     public void Rejected(string name, string reason)
     {
         if (_candidacies.Find(name) is not null || name.EndsWith('*'))

@@ -148,8 +148,16 @@ internal sealed class MemberSession
     public void Declare(string group, bool isComplete, TimeSpan now) => _candidacy.Declare(group, isComplete, now);
 
     /// <summary>Whether the last join or leave of a group's election is complete, or cannot proceed until there is a session.</summary>
-    public bool IsSettled(string election) =>
-        _lease.Until is null || (_candidacy.IsSettled(election) && (_candidacy.Has(election) || _leaderships.IsIdle(election)));
+    public bool IsSettled(string election)
+    {
+        if (_lease.Until is null)
+        {
+            return true;
+        }
+
+        // A leave also waits until the release of the leadership is in the log.
+        return _candidacy.IsSettled(election) && (_candidacy.Has(election) || _leaderships.IsIdle(election));
+    }
 
     /// <inheritdoc cref="CandidacyReports.FindRejection" />
     public string? FindRejection(string election) => _candidacy.FindRejection(election);

@@ -23,7 +23,7 @@ internal sealed record SessionState
     [JsonIgnore]
     public bool HasEndPoint => EndPoint is not (null or LocalEndPoint);
 
-    /// <summary>Whether the member is a non-voting member.</summary>
+    /// <summary>Whether the member is a non-voting member. This is unrelated to joining an election of a group.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsJoined { get; init; }
 

@@ -155,11 +155,11 @@ internal sealed class CandidacyCalls(DriverContext context)
                 }
 
                 context.Session.Join(batch.Select(call => call.Registration).OfType<Registration>());
-                Wait(batch);
+                AddWaiters(batch);
                 break;
             case Kind.Leave:
                 context.Session.Leave([.. batch.Select(call => call.Name)]);
-                Wait(batch);
+                AddWaiters(batch);
                 break;
             case Kind.Forget:
                 foreach (var call in batch)
@@ -178,7 +178,7 @@ internal sealed class CandidacyCalls(DriverContext context)
         }
     }
 
-    private void Wait(List<Call> batch)
+    private void AddWaiters(List<Call> batch)
     {
         foreach (var call in batch)
         {

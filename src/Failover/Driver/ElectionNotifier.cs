@@ -9,6 +9,8 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
 {
     /// <summary>Each observer with the application's spelling of its election, which may differ in case from the cluster's.</summary>
     private readonly Dictionary<string, (string Name, IElectionObserver Observer)> _observers = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether the replay of the log has ended. Until then, no change is published.</summary>
     private bool _isCaughtUp;
 
     /// <summary>The coordinator when the current state was last due to be published.</summary>

@@ -29,10 +29,16 @@ internal sealed class ElectionGroups(
 
     /// <summary>The latest candidacy of each election, by name. It may be leaving.</summary>
     private readonly Dictionary<string, JoinedElection> _latest = [];
+
+    /// <summary>The number of candidacies in <see cref="_latest"/> that have not begun to leave.</summary>
     private int _joinedCount;
+
     private bool _isStopping;
 
-    /// <summary>The token fires first, and may make the application dispose its candidacies before this member begins to stop.</summary>
+    /// <summary>
+    /// Whether the host is stopping. <c>ApplicationStopping</c> fires before <see cref="Stop"/> is called, and may make the application
+    /// dispose its candidacies.
+    /// </summary>
     private bool IsStopping => _isStopping || lifetime?.ApplicationStopping.IsCancellationRequested == true;
 
     /// <inheritdoc />
@@ -53,7 +59,7 @@ internal sealed class ElectionGroups(
         {
             await WaitForJoinsAsync(id.Group, [join], cancellationToken).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (isNew && join.Candidacy.Left is null && !IsStopping)
+        catch (OperationCanceledException) when (isNew && join.Candidacy.LeaveTask is null && !IsStopping)
         {
             _logger.CancelledJoinRemains(id.Election);
             throw;
@@ -82,15 +88,17 @@ internal sealed class ElectionGroups(
         KeyChanges changes = default;
         ChangeKeys(wanted.Count, () =>
         {
-            // A join that still waits for its turn may be behind a service that never stops.
-            ElectionKey[] kept = [.. wanted.Where(key => Find(key.Election) is { Turn.IsCompleted: true, IsRecorded: false })];
+            // Wait again for the earlier joins that were not recorded. Skip those that wait for a previous leave, because its leader
+            // service may never stop.
+            ElectionKey[] unrecorded =
+                [.. wanted.Where(key => Find(key.Election) is { PreviousLeave.IsCompleted: true, IsRecorded: false })];
             changes = Set(group, wanted, isComplete: false);
-            repeated = [.. kept.Select(key => Join(key, isDeclared: true))];
+            repeated = [.. unrecorded.Select(key => Join(key, isDeclared: true))];
         });
 
-        var turns = changes.Joins.Select(join => join.Candidacy.Turn);
-        await WaitForLeavesAsync(group, changes.Leaves.Concat(turns), cancellationToken).ConfigureAwait(false);
-        var sent = changes.Joins.Where(join => join.Candidacy.Turn.IsCompleted);
+        var previousLeaves = changes.Joins.Select(join => join.Candidacy.PreviousLeave);
+        await WaitForLeavesAsync(group, changes.Leaves.Concat(previousLeaves), cancellationToken).ConfigureAwait(false);
+        var sent = changes.Joins.Where(join => join.Candidacy.PreviousLeave.IsCompleted);
         await WaitForJoinsAsync(group, [.. repeated, .. sent], cancellationToken).ConfigureAwait(false);
     }
 
@@ -122,7 +130,7 @@ internal sealed class ElectionGroups(
         group = FindGroup(group);
         lock (_gate)
         {
-            var joined = _latest.Values.Where(candidacy => candidacy.Key.Group == group && candidacy.Left is null);
+            var joined = _latest.Values.Where(candidacy => candidacy.Key.Group == group && candidacy.LeaveTask is null);
             return [.. joined.OrderBy(candidacy => candidacy.Key.Key, StringComparer.Ordinal)];
         }
     }
@@ -132,22 +140,22 @@ internal sealed class ElectionGroups(
     {
         lock (_gate)
         {
-            if (joined.Left is null && !IsStopping)
+            if (joined.LeaveTask is null && !IsStopping)
             {
                 _joinedCount--;
-                joined.Left = RunLeaveAsync(joined);
+                joined.LeaveTask = RunLeaveAsync(joined);
             }
 
-            return IsCalledBy(joined) ? Task.CompletedTask : joined.Left ?? Task.CompletedTask;
+            return IsCalledByServiceOf(joined) ? Task.CompletedTask : joined.LeaveTask ?? Task.CompletedTask;
         }
     }
 
-    /// <summary>A position that arrived after the leave would never be freed.</summary>
+    /// <summary>Reports a position unless the leave has begun, because a later position would never be freed.</summary>
     public void ReportPosition(JoinedElection joined, long position)
     {
         lock (_gate)
         {
-            if (joined.Left is null)
+            if (joined.LeaveTask is null)
             {
                 joined.Election.ReportPosition(position);
             }
@@ -163,14 +171,14 @@ internal sealed class ElectionGroups(
         }
     }
 
-    /// <summary>A leader service that waited for its own end would deadlock.</summary>
-    private static bool IsCalledBy(JoinedElection joined) => LeaderServiceRunner.CurrentLeadership?.Election == joined.Name;
+    /// <summary>Whether the caller is a leader service of this election, which would deadlock if it waited for its own end.</summary>
+    private static bool IsCalledByServiceOf(JoinedElection joined) => LeaderServiceRunner.CurrentLeadership?.Election == joined.Name;
 
     private JoinedElection? Find(string election)
     {
         lock (_gate)
         {
-            return _latest.GetValueOrDefault(election) is { Left: null } joined ? joined : null;
+            return _latest.GetValueOrDefault(election) is { LeaveTask: null } joined ? joined : null;
         }
     }
 
@@ -218,9 +226,9 @@ internal sealed class ElectionGroups(
     /// Runs a change under the lock. A large one would occupy one of the few threads of the pool that Raft and the leases need, so it gets
     /// a dedicated thread. The caller still waits for it, and the pool replaces a thread that waits for a task.
     /// </summary>
-    private void ChangeKeys(int wanted, Action change)
+    private void ChangeKeys(int wantedCount, Action change)
     {
-        if (Math.Max(wanted, Volatile.Read(ref _joinedCount)) <= ManyKeys)
+        if (Math.Max(wantedCount, Volatile.Read(ref _joinedCount)) <= ManyKeys)
         {
             Run();
             return;
@@ -240,7 +248,7 @@ internal sealed class ElectionGroups(
     /// <summary>Begins the joins and leaves that make this member's keys equal to the wanted ones. Call it under the lock.</summary>
     private KeyChanges Set(string group, IReadOnlySet<ElectionKey> wanted, bool isComplete)
     {
-        JoinedElection[] current = [.. _latest.Values.Where(joined => joined.Key.Group == group && joined.Left is null)];
+        JoinedElection[] current = [.. _latest.Values.Where(joined => joined.Key.Group == group && joined.LeaveTask is null)];
         CheckCanJoin(wanted.Count - current.Length);
         Task[] leaves = [.. current.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
         PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(key => Join(key, isDeclared: true))];
@@ -252,31 +260,34 @@ internal sealed class ElectionGroups(
         return new KeyChanges(joins, leaves);
     }
 
+    /// <summary>Begins a join, or repeats the wait for a key that is already joined. Call it under the lock.</summary>
     private PendingJoin Join(ElectionKey key, bool isDeclared)
     {
-        if (!_latest.TryGetValue(key.Election, out var joined) || joined.Left is not null)
+        if (!_latest.TryGetValue(key.Election, out var joined) || joined.LeaveTask is not null)
         {
-            var turn = joined?.Left ?? Task.CompletedTask;
-            _latest[key.Election] = joined = new JoinedElection(this, key, registry.Add(key)) { Turn = turn, IsDeclared = isDeclared };
+            var previousLeave = joined?.LeaveTask ?? Task.CompletedTask;
+            joined = new JoinedElection(this, key, registry.Add(key)) { PreviousLeave = previousLeave, IsDeclared = isDeclared };
+            _latest[key.Election] = joined;
             joined.Election.Candidacy = joined;
             _joinedCount++;
         }
 
         var result = RunJoinAsync(joined);
-        return new PendingJoin(joined, IsCalledBy(joined) ? Task.FromResult(JoinResult.NotRecorded) : result);
+        return new PendingJoin(joined, IsCalledByServiceOf(joined) ? Task.FromResult(JoinResult.NotRecorded) : result);
     }
 
     private async Task<JoinResult> RunJoinAsync(JoinedElection joined)
     {
-        await joined.Turn.ConfigureAwait(false);
+        await joined.PreviousLeave.ConfigureAwait(false);
         Task<JoinResult> join;
         lock (_gate)
         {
-            if (joined.Left is not null)
+            if (joined.LeaveTask is not null)
             {
                 return JoinResult.NotRecorded;
             }
 
+            // A member that is not a candidate of the group has no registration, and only observes the election.
             var template = driver.Settings.Groups.GetValueOrDefault(joined.Key.Group);
             var registration = template is null ? null : template with { Election = joined.Name, IsDeclared = joined.IsDeclared };
             join = driver.Candidacies.JoinAsync(joined.Name, registration, joined.Election);
@@ -289,7 +300,7 @@ internal sealed class ElectionGroups(
 
     private async Task RunLeaveAsync(JoinedElection joined)
     {
-        await joined.Turn.ConfigureAwait(false);
+        await joined.PreviousLeave.ConfigureAwait(false);
 
         // Yields, so that the rest never runs before the caller has marked the candidacy as leaving.
         await driver.Candidacies.LeaveAsync(joined.Name).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);

@@ -21,16 +21,16 @@ internal sealed class JoinedElection(ElectionGroups groups, ElectionKey key, Lea
     public LeaderElection Election => election;
 
     /// <summary>Completes when the previous candidacy with this key has ended, so that their leader services never overlap.</summary>
-    public required Task Turn { get; init; }
+    public required Task PreviousLeave { get; init; }
 
-    /// <summary>Whether the key was joined as part of a list.</summary>
+    /// <summary>Whether the key was joined as part of a list, by <c>SetAsync</c> or a key source.</summary>
     public required bool IsDeclared { get; init; }
 
     /// <summary>Whether a join has found the candidacy in the cluster's state, so that a repeated list need not wait for it.</summary>
     public bool IsRecorded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
-    /// <summary>Completes when the member has left, or null until it begins to leave.</summary>
-    public Task? Left { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+    /// <summary>Null until the member begins to leave. The task completes when it has left and its leader services have ended.</summary>
+    public Task? LeaveTask { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
     /// <inheritdoc />
     public Task<Leadership> WaitForLeadershipAsync(CancellationToken cancellationToken = default) =>

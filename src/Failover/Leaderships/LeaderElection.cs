@@ -27,11 +27,16 @@ internal sealed class LeaderElection(
         new(new ElectionSnapshot { Election = name, Key = key, Term = 0, Cause = VacancyCause.FirstElection });
 
     private readonly List<HandlerPump> _handlers = [];
+
+    /// <summary>Completed and replaced when a leadership begins. It stays completed once the member has left.</summary>
     private TaskCompletionSource _began = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // The most recent leadership of this process, which may have ended.
     private HeldLeadership? _leadership;
+
+    /// <summary>The highest term whose release was requested. No new leadership begins in that term or an earlier one.</summary>
     private long _releasedTerm;
+
     private bool _isStopping;
     private volatile bool _hasLeft;
 

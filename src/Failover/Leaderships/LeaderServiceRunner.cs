@@ -51,7 +51,7 @@ internal sealed class LeaderServiceRunner(
         var previous = Idle;
         Idle = Task.Run(async () =>
         {
-            if (await HasEndedAsync(previous, leadership).ConfigureAwait(false))
+            if (await WaitForPreviousRunAsync(previous, leadership).ConfigureAwait(false))
             {
                 await RunUntilDoneAsync(leadership).ConfigureAwait(false);
             }
@@ -63,7 +63,7 @@ internal sealed class LeaderServiceRunner(
     }
 
     /// <summary>Waits for the previous run. Returns false if the leadership is asked to stop first.</summary>
-    private async Task<bool> HasEndedAsync(Task previous, HeldLeadership leadership)
+    private async Task<bool> WaitForPreviousRunAsync(Task previous, HeldLeadership leadership)
     {
         if (previous.IsCompleted)
         {

@@ -12,6 +12,7 @@ namespace Failover.Coordination.Members;
 internal sealed class GroupCandidacies(
     TermContext context, MemberReports reports, RegistrationRejections rejections, ICandidateTracker candidates)
 {
+    /// <summary>The pending messages by session. <see cref="Record"/> removes those that are empty or whose session is closed.</summary>
     private readonly Dictionary<SessionId, Pending> _sessions = [];
 
     /// <summary>Whether a connected member has not sent all its registrations yet.</summary>
@@ -33,7 +34,7 @@ internal sealed class GroupCandidacies(
             {
                 admitted.Add(registration);
             }
-            else if (Of(session).Joins is { Count: < MemberLimits.Elections } joins)
+            else if (GetOrAddPending(session).Joins is { Count: < MemberLimits.Elections } joins)
             {
                 joins[registration.Election] = registration;
             }
@@ -47,7 +48,7 @@ internal sealed class GroupCandidacies(
 
     public void Leave(SessionId session, string election)
     {
-        var own = Of(session);
+        var own = GetOrAddPending(session);
         own.Joins.Remove(election);
         reports.Withdraw(session, election);
         if (own.Leaves.Count < MemberLimits.Elections && NameSyntax.IsValidElection(election))
@@ -90,7 +91,8 @@ internal sealed class GroupCandidacies(
         }
     }
 
-    private Pending Of(SessionId session) => _sessions[session] = _sessions.GetValueOrDefault(session) ?? new Pending();
+    private Pending GetOrAddPending(SessionId session) =>
+        _sessions[session] = _sessions.GetValueOrDefault(session) ?? new Pending();
 
     private static bool HasEffect(ClusterState state, SessionId session, string election) =>
         GroupRules.CanLeave(state, election, session.Member) || GroupRules.IsUnclaimed(state, election);

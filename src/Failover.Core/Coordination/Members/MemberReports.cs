@@ -21,8 +21,8 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
     /// <summary>The rejected registrations that may succeed once an election or a partition set has been removed.</summary>
     private readonly Dictionary<SessionId, Dictionary<string, Registration>> _blocked = [];
 
-    /// <summary>Why registrations of a session were rejected. Audited once per session.</summary>
-    private readonly Dictionary<SessionId, string> _skipped = [];
+    /// <summary>The first rejection of each session, until its audit record is in the log.</summary>
+    private readonly Dictionary<SessionId, string> _rejectionsToAudit = [];
 
     /// <summary>The health reports that differ from the log. Null means healthy.</summary>
     private readonly Dictionary<SessionId, string?> _fitness = [];
@@ -106,7 +106,7 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
     {
         _registrations.Remove(session);
         _blocked.Remove(session);
-        _skipped.Remove(session);
+        _rejectionsToAudit.Remove(session);
         _fitness.Remove(session);
     }
 
@@ -130,13 +130,13 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
         }
 
         HasWaitingRegistrations = _registrations.Values.Any(own => own.HasWaiting);
-        foreach (var (id, why) in _skipped)
+        foreach (var (id, why) in _rejectionsToAudit)
         {
             // The fixed key limits this to one audit record per session.
             var by = new OperatorNote(id.Member, Reason: null, $"enrolments-of-{id}", OperatorNote.Application);
             if (!plan.Add(new Command.Refuse(Election: null, by, why) { Verb = "enrol" }))
             {
-                _skipped.Remove(id);
+                _rejectionsToAudit.Remove(id);
             }
         }
 
@@ -169,7 +169,10 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
         }
     }
 
-    /// <summary>Starts the wait of a new declared key that will not be balanced, because the first member would keep all of them.</summary>
+    /// <summary>
+    /// Makes a new declared key wait for more candidates if it will not be balanced later. Otherwise the first member to register would
+    /// keep all keys of the list.
+    /// </summary>
     private void AwaitCandidates(ClusterState state, Registration registration)
     {
         if (registration.IsDeclared
@@ -195,7 +198,7 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
             }
             else if (election is null)
             {
-                obstacle = Create(state, registration.Election, created);
+                obstacle = ReserveName(state, registration.Election, created);
             }
 
             if (obstacle is not null)
@@ -215,7 +218,7 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
     }
 
     /// <summary>Adds a new name to those that the next command creates. Returns why that is impossible, or null.</summary>
-    private string? Create(ClusterState state, string name, HashSet<string> created)
+    private string? ReserveName(ClusterState state, string name, HashSet<string> created)
     {
         var existing = created.TryGetValue(name, out var planned) ? planned : names.FindOtherSpelling(state, name);
         if (existing is not null)
@@ -257,7 +260,7 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
             : registration.Election;
         if (rejections.Reject(session, name, why))
         {
-            _skipped.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
+            _rejectionsToAudit.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
         }
     }
 
