@@ -12,7 +12,10 @@ namespace Failover.Coordination;
 internal sealed class Coordinator
 {
     private readonly CoordinatorSettings _settings;
+
+    /// <summary>The members' channels. A handshake that arrives before this member is the coordinator waits here until it is.</summary>
     private readonly LinkTable _links = new();
+
     private readonly Outbox _outbox = new();
     private readonly ElectionIndex _index = new();
     private readonly StepDownPolicy _stepDown;
@@ -28,7 +31,7 @@ internal sealed class Coordinator
         _processes = new ProcessWatch(settings, _outbox);
     }
 
-    /// <summary>Whether this member is the Raft leader.</summary>
+    /// <summary>Whether this member is the coordinator, which is the Raft leader. It need not lead any election.</summary>
     public bool IsLeading => _term is not null;
 
     /// <summary>The Raft term in which this member is the coordinator, or null if it is not.</summary>
@@ -191,7 +194,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>Handles the closing of a watch connection by the other side. Called even if this member is not the coordinator.</summary>
+    /// <summary>Handles the closing of an idle connection by the other side. Called even if this member is not the coordinator.</summary>
     public void WatchEnded(ProcessAddress process, TimeSpan now) => _processes.Ended(process, now);
 
     /// <summary>Handles a message from a member.</summary>
@@ -339,6 +342,8 @@ internal sealed class Coordinator
             plan.Add(new Command.SettleVoters(voters.Generation));
         }
 
+        // Each step sees the state that the earlier ones have planned. The elections are visited after the sessions, registrations and
+        // releases, so that one entry can both end a leadership and promote the successor.
         term.Crashes.CloseEnded(plan);
         term.Leases.CloseExpired(plan);
         term.Admission.Open(plan);

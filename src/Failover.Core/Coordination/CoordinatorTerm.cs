@@ -45,7 +45,7 @@ internal sealed class CoordinatorTerm
 
     public TermContext Context { get; }
 
-    /// <summary>The only component that outlives the term.</summary>
+    /// <summary>Unlike the other components here, the index outlives the term.</summary>
     public ElectionIndex Index { get; }
 
     public Timers Timers { get; }

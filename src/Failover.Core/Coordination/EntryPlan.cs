@@ -17,11 +17,14 @@ internal sealed class EntryPlan(ClusterState state, string coordinator)
     private const int PromotionBytes = 512;
 
     private readonly List<Command> _commands = [];
+
+    /// <summary>An estimate of the encoded size of <see cref="_commands"/>.</summary>
     private int _bytes;
 
     /// <summary>The command limit for this entry; at most <see cref="MaxCommands"/>.</summary>
     public int Limit { get; init; } = MaxCommands;
 
+    /// <summary>The state after the planned commands, which may never be committed. <see cref="TermContext.State"/> is committed.</summary>
     public ClusterState State { get; private set; } = state;
 
     public int Count => _commands.Count;
@@ -32,7 +35,7 @@ internal sealed class EntryPlan(ClusterState state, string coordinator)
 
     public ImmutableArray<Command> Commands => [.. _commands];
 
-    /// <summary>Adds a command if it changes the state.</summary>
+    /// <summary>Adds a command if it changes the state. A rejected operator command does, because its result is stored.</summary>
     public bool Add(Command command)
     {
         var entry = new LogEntry(coordinator, default, [command]);

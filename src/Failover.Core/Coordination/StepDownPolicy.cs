@@ -23,8 +23,13 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// <summary>The backoff delay. It outlives the Raft term, so that the next attempt waits longer if this member is re-elected.</summary>
     private TimeSpan _delay = TimeSpan.Zero;
 
+    /// <summary>When this member last stepped down, in any Raft term.</summary>
     private TimeSpan _steppedDownAt;
+
+    /// <summary>The minimum time from the start of this Raft term to a step-down. Zero unless its Raft election was slow.</summary>
     private TimeSpan _cooldown;
+
+    /// <summary>Whether a step-down was requested in this Raft term. There is at most one.</summary>
     private bool _hasSteppedDown;
 
     /// <summary>Since when this coordinator has led an election while the other voters could elect a replacement, or null.</summary>

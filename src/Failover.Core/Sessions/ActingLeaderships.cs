@@ -63,11 +63,8 @@ internal sealed class ActingLeaderships(
 
         _acting[election] = new ActingLeadership(term, null);
         output(new SessionOutput.LeadershipBegan(election, term));
-        if (cause is not (VacancyCause.FirstElection or VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired)
-            && (_acting.Count <= settings.ManyLeaderships || !HasPreviousLeaderStopped(state, election)))
+        if (ShouldReportBeginning(state, election, cause))
         {
-            // The coordinator uses this to measure the gap since the release. After a failure or a shutdown, thousands of these messages
-            // would delay the remaining promotions.
             channel.SendIfOpen(new SessionMessage.Began(election, term));
         }
 
@@ -217,6 +214,20 @@ internal sealed class ActingLeaderships(
 
     /// <summary>A coordinator without election groups ignores <see cref="SessionMessage.Goodbye.HandOverReason"/>.</summary>
     private bool AreMany(int count) => count > settings.ManyLeaderships && channel.MaxFormat >= DataFormat.WithGroups;
+
+    /// <summary>
+    /// The coordinator uses <see cref="SessionMessage.Began"/> to measure the gap since a release. After a failure or a shutdown, thousands
+    /// of these messages would delay the remaining promotions.
+    /// </summary>
+    private bool ShouldReportBeginning(ClusterState state, string election, VacancyCause cause)
+    {
+        if (cause is VacancyCause.FirstElection or VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired)
+        {
+            return false;
+        }
+
+        return _acting.Count <= settings.ManyLeaderships || !HasPreviousLeaderStopped(state, election);
+    }
 
     private static bool HasPreviousLeaderStopped(ClusterState state, string election) =>
         state.Elections.GetValueOrDefault(election)?.History is [.., var previous, _] && !state.IsOpen(previous.Leader);

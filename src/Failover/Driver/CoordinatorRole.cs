@@ -22,8 +22,8 @@ internal sealed class CoordinatorRole(
     ILogger logger)
 {
     /// <summary>
-    /// The delay of a probe on which no promotion depends, which leaves the CPU to the coordinator and the next leader. A member that
-    /// becomes the coordinator during this delay has to wait for its probe.
+    /// How long a member that is not the coordinator delays a probe, which leaves the CPU to the coordinator and the next leader. A member
+    /// that becomes the coordinator during this delay has to wait for its probe.
     /// </summary>
     private static readonly TimeSpan ProbeDelay = TimeSpan.FromMilliseconds(25);
 

@@ -35,9 +35,8 @@ internal sealed class SessionRole(
             case SessionOutput.CloseChannel close:
                 context.Channels.Close(close.Channel);
                 break;
-            case SessionOutput.ExtendLease extend when leases.Extend(extend.Session, extend.Until):
-                context.Feed.Signal();
-                logger.ConnectedToCoordinator(_wasLeading ? LogLevel.Debug : context.CoordinatorLogLevel, context.Feed.Coordinator ?? "?");
+            case SessionOutput.ExtendLease extend:
+                ExtendLease(extend);
                 break;
             case SessionOutput.EndLease end:
                 EndLease(end);
@@ -88,17 +87,17 @@ internal sealed class SessionRole(
         }
     }
 
-    /// <summary>Duty 4: reports ended leaderships, then state changes, then new leaderships.</summary>
+    /// <summary>Duty 4 of <see cref="MemberDriver"/>: reports ended leaderships, then state changes, then new leaderships.</summary>
     public void NotifyApplication(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
-        var beginnings = context.Session.TakeOutputs().ToLookup(output => output is SessionOutput.LeadershipBegan);
-        foreach (var output in beginnings[false])
+        var outputs = context.Session.TakeOutputs();
+        foreach (var output in outputs.Where(output => output is not SessionOutput.LeadershipBegan))
         {
             Execute(output);
         }
 
         notifier.PublishChanges(before, events);
-        foreach (var output in beginnings[true])
+        foreach (var output in outputs.OfType<SessionOutput.LeadershipBegan>())
         {
             Execute(output);
         }
@@ -131,6 +130,16 @@ internal sealed class SessionRole(
         }
 
         context.Channels.Send(send.Channel, send.Message);
+    }
+
+    private void ExtendLease(SessionOutput.ExtendLease extend)
+    {
+        var isNewSession = leases.Extend(extend.Session, extend.Until);
+        if (isNewSession)
+        {
+            context.Feed.Signal();
+            logger.ConnectedToCoordinator(_wasLeading ? LogLevel.Debug : context.CoordinatorLogLevel, context.Feed.Coordinator ?? "?");
+        }
     }
 
     private void EndLease(SessionOutput.EndLease end)

@@ -29,9 +29,7 @@ internal sealed class Prober(
     /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
     public async Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken)
     {
-        IPEndPoint? known = null;
-        var configured = options.Members.GetValueOrDefault(member);
-        if (endPoint is null ? configured is null : !IPEndPoint.TryParse(endPoint, out known))
+        if (FindTarget(member, endPoint) is not { } target)
         {
             return Silent;
         }
@@ -43,7 +41,7 @@ internal sealed class Prober(
             for (var tries = 1; ; tries++)
             {
                 // A dying process closes its sockets one by one, so its listener may accept a connection just before it closes.
-                if (await TryProbeAsync(member, known ?? configured!, ended.Token).ConfigureAwait(false) is { } result)
+                if (await TryProbeAsync(member, target, ended.Token).ConfigureAwait(false) is { } result)
                 {
                     return result;
                 }
@@ -58,6 +56,17 @@ internal sealed class Prober(
         {
             return Silent;
         }
+    }
+
+    /// <summary>Returns the given endpoint or, without one, the member's configured address. Null if it is invalid or unknown.</summary>
+    private EndPoint? FindTarget(string member, string? endPoint)
+    {
+        if (endPoint is null)
+        {
+            return options.Members.GetValueOrDefault(member);
+        }
+
+        return IPEndPoint.TryParse(endPoint, out var parsed) ? parsed : null;
     }
 
     /// <summary>

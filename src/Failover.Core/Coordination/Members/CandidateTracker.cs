@@ -11,8 +11,10 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>How many elections each member leads, including planned promotions.</summary>
     private readonly Dictionary<string, int> _leaderships = [];
 
-    /// <summary>How many partitions each member leads, by set. A set is counted on first use, in <c>_counted</c>.</summary>
+    /// <summary>How many partitions each member leads, by set. A set is counted on first use, in <see cref="_counted"/>.</summary>
     private readonly Dictionary<string, Dictionary<string, int>> _partitions = [];
+
+    /// <summary>The state in the last <see cref="SetLeaderships"/>.</summary>
     private ClusterState _counted = context.State;
 
     /// <summary>How many requests propose each member, including planned ones.</summary>
@@ -57,7 +59,7 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
         }
     }
 
-    /// <summary>Resets the counts to those in the log. Planned promotions are added afterwards.</summary>
+    /// <summary>Resets the counts to those of the given state. The promotions of this round are added afterwards.</summary>
     public void SetLeaderships(ClusterState state, IReadOnlyDictionary<string, int> leaderships)
     {
         _counted = state;
@@ -78,7 +80,7 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
         }
     }
 
-    /// <summary>Resets the counts to those in the log. Planned requests are added afterwards.</summary>
+    /// <summary>Resets the counts to the given ones. The requests of this round are added afterwards.</summary>
     public void SetProposals(IReadOnlyDictionary<string, int> proposals)
     {
         _proposals.Clear();

@@ -10,10 +10,13 @@ namespace Failover.Coordination.Members;
 /// </summary>
 internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, ProcessWatch processes)
 {
-    /// <summary>The sessions that sent a goodbye message, by member.</summary>
+    /// <summary>The sessions that sent a goodbye message, by member. Each stays until it is closed, in case a proposal fails.</summary>
     private readonly SortedDictionary<string, Command.CloseSession> _goodbyes = new(StringComparer.Ordinal);
 
-    /// <summary>The sessions whose closing has been proposed. Their renewals are no longer confirmed (rule 3).</summary>
+    /// <summary>
+    /// The open sessions whose closing has been proposed. Their renewals are no longer confirmed (rule 3). A session stays here after a
+    /// failed proposal, which may still be committed.
+    /// </summary>
     private readonly HashSet<SessionId> _closing = [];
 
     public bool IsClosing(SessionId session) => _closing.Contains(session);
@@ -22,7 +25,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
     /// Rule 4: whether a member's new session may replace its older one. This is safe if both belong to one process, or to the only voter,
     /// whose data directory admits one process at a time. A new process at the same address does not prove that the old one has ended,
     /// because the address may have moved during a partition, so that case also requires that the old session leads nothing.
-    /// So does a session that ends only by expiry, because its work may outlive its process.
+    /// The only voter's old session must also lead nothing if it ends only by expiry, because its work may outlive its process.
     /// </summary>
     public bool MayReplace(SessionState older, SessionState newer, ClusterState state) =>
         older.Process == newer.Process
@@ -48,7 +51,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
         {
             plan.Add(new Command.CloseSession(session.Id, VacancyCause.CrashConfirmed, SessionEndText.Exited)
             {
-                DetectionMs = leases.DetectionMsOf(session, processes.FindEnd(session)),
+                DetectionMs = leases.DetectionMsOf(session, processes.FindDisconnectionTime(session)),
             });
         }
     }
@@ -83,7 +86,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
     private static bool LeadsNothing(SessionState session, ClusterState state) =>
         state.Elections.Values.All(election => election.Leader != session.Id);
 
-    /// <summary>Both members must have crash confirmation enabled, and the session must have no open channel.</summary>
+    /// <summary>The coordinator and the member must both allow crash confirmation, and the session's channel must be closed.</summary>
     private bool HasCrashed(SessionState session) =>
         leases.LeaseOf(session) is not { ExpiryOnly: true }
         && processes.HasCrashed(session, context.Now)

@@ -76,8 +76,9 @@ internal sealed class LeaseExpiry(TermContext context, (string Member, TimeSpan 
     public LeaseRules? LeaseOf(SessionState session) => _leases.GetValueOrDefault(session.Id) ?? session.Lease;
 
     /// <summary>
-    /// An upper bound of the time since a session failed, or null if none is known. It counts from the last contact, or from the
-    /// end of the process, unless that had been silent before. A new coordinator knows the last contact only of its predecessor.
+    /// An upper bound of the time since a session failed, or null if none is known. It counts from the end of the process. It counts
+    /// from the last contact instead if that end is unknown, or if the process had already been silent for half of its expiry time.
+    /// A new coordinator knows the last contact only of its predecessor.
     /// </summary>
     public int? DetectionMsOf(SessionState session, TimeSpan? endedAt = null)
     {

@@ -7,6 +7,9 @@ namespace Failover.Coordination.Members;
 /// <summary>The coordinator's end of a channel to a member's session.</summary>
 internal sealed class Link(int channel, SessionState session)
 {
+    /// <summary>
+    /// The confirmations that were sent but not acknowledged, oldest first; at most <see cref="MemberLimits.Confirmations"/>.
+    /// </summary>
     private readonly Queue<(long Number, TimeSpan ReceivedAt)> _confirmed = [];
 
     public int Channel { get; } = channel;
@@ -37,6 +40,7 @@ internal sealed class Link(int channel, SessionState session)
     /// <summary>Whether the session is open in the log and was accepted on this channel.</summary>
     public bool IsAccepted { get; set; }
 
+    /// <summary>Whether the member is shutting down, according to its latest renewal.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>Whether the member has sent all its registrations and their settings.</summary>

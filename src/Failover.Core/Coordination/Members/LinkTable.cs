@@ -5,6 +5,7 @@ namespace Failover.Coordination.Members;
 /// <summary>The members' channels to this coordinator, in the order in which they were opened.</summary>
 internal sealed class LinkTable
 {
+    /// <summary>The links by channel. The coordinator keeps at most one for each process.</summary>
     private readonly SortedDictionary<int, Link> _links = [];
 
     /// <summary>An index by member, because every candidate of every election needs a lookup. Null after a change.</summary>

@@ -8,20 +8,22 @@ namespace Failover.Coordination.Members;
 /// have to confirm a crash that happened before it was elected.
 /// </summary>
 /// <remarks>
-/// Nothing is sent on a watch connection, so a host that takes over the address cannot reset it; only the original host or an intermediary
+/// Nothing is sent on an idle connection, so a host that takes over the address cannot reset it; only the original host or an intermediary
 /// can close it. To rule out the intermediary, a subsequent probe must find the process gone. The probe alone would prove nothing, because
 /// the address may have moved to another host.
 /// </remarks>
 internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
 {
+    /// <summary>The processes for which a <c>Watch</c> was output, and no <c>Unwatch</c> yet.</summary>
     private readonly Dictionary<ProcessAddress, Findings> _processes = [];
 
     /// <summary>The processes being probed after their connections closed, by probe id.</summary>
     private readonly Dictionary<long, ProcessAddress> _probes = [];
 
+    /// <summary>The members of the state in the last update, compared by reference.</summary>
     private IReadOnlyDictionary<string, MemberState>? _members;
 
-    /// <summary>Watches exactly the processes that have a session in the given state.</summary>
+    /// <summary>Watches exactly the processes that have a session in the given state. A non-voting member watches none.</summary>
     public void Update(ClusterState state)
     {
         if (ReferenceEquals(_members, state.Members))
@@ -30,22 +32,23 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         }
 
         _members = state.Members;
-        var isVoter = state.VotersOr(settings.Members).Contains(settings.Self);
-        var wanted = state.Members.Values.Where(_ => isVoter).Select(member => member.Session).OfType<SessionState>().Select(FindAddress)
-            .OfType<ProcessAddress>().ToArray();
+        var wanted = FindProcessesToWatch(state);
         foreach (var left in _processes.Keys.Except(wanted).ToArray())
         {
             _processes.Remove(left);
             outbox.Add(new CoordinatorOutput.Unwatch(left));
         }
 
-        foreach (var process in wanted.Where(process => _processes.TryAdd(process, new Findings())))
+        foreach (var process in wanted)
         {
-            outbox.Add(new CoordinatorOutput.Watch(process));
+            if (_processes.TryAdd(process, new Findings()))
+            {
+                outbox.Add(new CoordinatorOutput.Watch(process));
+            }
         }
     }
 
-    /// <summary>Probes a process whose watch connection has closed.</summary>
+    /// <summary>Probes a process whose idle connection has closed.</summary>
     public void Ended(ProcessAddress process, TimeSpan now)
     {
         if (_processes.TryGetValue(process, out var findings))
@@ -74,8 +77,8 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
 
             if (!findings.IsGone)
             {
-                // No response: an intermediary may have closed the connection to a live process, and the address may move before the next
-                // probe.
+                // The same process responded, or none did. Discard the disconnection, because an intermediary may have closed the
+                // connection to a live process, and the address may move before the next probe.
                 findings.EndedAt = null;
             }
         }
@@ -90,15 +93,31 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         && findings.IsGone
         && findings.IsRecent(now, settings.Timing.Lease);
 
-    /// <summary>When the watch connection to the session's process closed, or null.</summary>
-    public TimeSpan? FindEnd(SessionState session) =>
+    /// <summary>When the idle connection to the session's process closed, or null.</summary>
+    public TimeSpan? FindDisconnectionTime(SessionState session) =>
         FindAddress(session) is { } process ? _processes.GetValueOrDefault(process)?.EndedAt : null;
 
+    private ProcessAddress[] FindProcessesToWatch(ClusterState state)
+    {
+        if (!state.VotersOr(settings.Members).Contains(settings.Self))
+        {
+            return [];
+        }
+
+        var sessions = state.Members.Values.Select(member => member.Session).OfType<SessionState>();
+        return [.. sessions.Select(FindAddress).OfType<ProcessAddress>()];
+    }
+
     /// <summary>The address at which to watch a session's process, or null if only lease expiry can prove its end.</summary>
-    private ProcessAddress? FindAddress(SessionState session) => settings.ConfirmCrashes
-        && session is { EndPoint: { } endPoint, Lease: not { ExpiryOnly: true } } && session.Id.Member != settings.Self
-            ? new ProcessAddress(session.Id.Member, session.Process, endPoint)
-            : null;
+    private ProcessAddress? FindAddress(SessionState session)
+    {
+        if (!settings.ConfirmCrashes || session.Lease is { ExpiryOnly: true } || session.Id.Member == settings.Self)
+        {
+            return null;
+        }
+
+        return session.EndPoint is { } endPoint ? new ProcessAddress(session.Id.Member, session.Process, endPoint) : null;
+    }
 
     /// <summary>Probes the endpoint at which the process responded. The configured address may resolve to another host by now.</summary>
     private void Probe(ProcessAddress process, Findings findings)
@@ -111,7 +130,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
 
     private sealed class Findings
     {
-        /// <summary>When the connection closed. Null if it has not closed, or if the subsequent probe got no response.</summary>
+        /// <summary>When the connection closed. Null if it has not closed, or if the probe did not find the process gone.</summary>
         public TimeSpan? EndedAt { get; set; }
 
         /// <summary>

@@ -12,9 +12,16 @@ internal sealed class RegistrationRejections(TermContext context)
     private const int MaxListed = 100;
     private const int MaxListedPerMember = 10;
 
+    /// <summary>The reasons by session and rejected name; at most <see cref="MemberLimits.Elections"/> per session.</summary>
     private readonly Dictionary<SessionId, Dictionary<string, string>> _reasons = [];
+
+    /// <summary>The published summary. Links compare it by reference, so it is replaced only if its content changes.</summary>
     private ImmutableArray<RejectedRegistration> _summary = [];
+
+    /// <summary>Whether <see cref="_reasons"/> has changed since the summary was computed.</summary>
     private bool _hasChanged;
+
+    /// <summary>The earliest time to compute the next summary.</summary>
     private TimeSpan _publishAfter;
 
     /// <summary>Records why a session is not a candidate. If the reason is new, notifies the member and returns true.</summary>

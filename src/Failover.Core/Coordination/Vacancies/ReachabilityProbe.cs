@@ -3,11 +3,12 @@ namespace Failover.Coordination.Vacancies;
 /// <summary>The results of asking the voters to probe one member.</summary>
 internal sealed class ReachabilityProbe(TimeSpan requestedAt, int voters)
 {
+    /// <summary>The voters that have changed to no response. The first such result is not in <see cref="Sightings"/>.</summary>
     private readonly HashSet<string> _unconfirmed = [];
 
     public TimeSpan RequestedAt { get; set; } = requestedAt;
 
-    /// <summary>How many voters have not responded yet.</summary>
+    /// <summary>How many voters have not responded to the first request yet. Results of later requests make it negative.</summary>
     public int Pending { get; private set; } = voters;
 
     public SortedDictionary<string, Sighting> Sightings { get; } = new(StringComparer.Ordinal);

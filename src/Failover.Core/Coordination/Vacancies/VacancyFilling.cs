@@ -67,8 +67,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
 
         var ranking = Ranking.Of(plan.State, election, candidates);
-        var hasDecision = ranking.Eligible.Count > 0 || election.Request is not null;
-        if (hasDecision && IsSettling(plan.State, election, ranking))
+        var hasCandidateOrRequest = ranking.Eligible.Count > 0 || election.Request is not null;
+        if (hasCandidateOrRequest && IsSettling(plan.State, election, ranking))
         {
             _waiting[election.Name] = "waiting for better candidates to connect";
             return;
@@ -127,7 +127,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
 
         // The first member to register would otherwise get all partitions, or all elections that are not balanced automatically later.
         var isSpread = isPartition || (election.Policy.Name != PromotionPolicy.AutomaticName && state.Elections.Count > SeveralElections);
-        if (isSpread ? AreAllVoters(ranking) : ranking.Eligible.Count >= context.Voters.Count)
+        var hasExpectedCandidates = isSpread ? AreAllVoters(ranking) : ranking.Eligible.Count >= context.Voters.Count;
+        if (hasExpectedCandidates)
         {
             return false;
         }
