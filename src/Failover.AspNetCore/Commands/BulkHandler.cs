@@ -87,6 +87,7 @@ internal sealed class BulkHandler(ManagementApi api)
         var plan = new Plan(key, body.DryRun, selection.Unknown);
         foreach (var (election, expected) in selection.Found)
         {
+            // Only a selector skips elections. One that the body lists gets a result, even if the command no longer applies to it.
             if (expected is null && !form.Applies(body, election))
             {
                 plan.Skipped.Add(election.Name);

@@ -53,9 +53,15 @@ internal sealed record BulkSelection(
 
             void CheckPrecondition(string name, long? value, bool isRequired)
             {
-                if (preconditions.Contains(name) ? isRequired && value is null : value is not null)
+                var isChecked = preconditions.Contains(name);
+                if (isChecked && isRequired && value is null)
                 {
-                    throw Reject($"{path}.{name}", $"'{path}.{name}' {(value is null ? "is missing" : "is not checked by this command")}");
+                    throw Reject($"{path}.{name}", $"'{path}.{name}' is missing");
+                }
+
+                if (!isChecked && value is not null)
+                {
+                    throw Reject($"{path}.{name}", $"'{path}.{name}' is not checked by this command");
                 }
             }
         }

@@ -43,10 +43,20 @@ internal sealed class CommandHandler(ManagementApi api)
         var drained = request is OperatorCommand.DrainMember drain && command.Approves?.Invoke(body) == true
             ? await api.Operations.DrainAsync(drain, approve: true, context.RequestAborted)
             : null;
-        var result = drained is not null ? new OperatorResult(drained.Key, drained.Outcome, drained.Message) { Field = drained.Field }
-            : command.IsDrill && request is OperatorCommand.HandOverLeadership handover
-                ? await api.Operations.DrillAsync(handover, context.RequestAborted)
-            : await api.Operations.ExecuteAsync(request, context.RequestAborted);
+        OperatorResult result;
+        if (drained is not null)
+        {
+            result = new OperatorResult(drained.Key, drained.Outcome, drained.Message) { Field = drained.Field };
+        }
+        else if (command.IsDrill && request is OperatorCommand.HandOverLeadership handover)
+        {
+            result = await api.Operations.DrillAsync(handover, context.RequestAborted);
+        }
+        else
+        {
+            result = await api.Operations.ExecuteAsync(request, context.RequestAborted);
+        }
+
         api.Logger.Answered(
             actor,
             caller.Method,

@@ -4,7 +4,9 @@ namespace Failover.AspNetCore.Contracts;
 /// <param name="Path">The last segment of the command's routes.</param>
 /// <param name="Preconditions">The fields of <see cref="ExpectedElection"/> that the command checks.</param>
 /// <param name="Applies">Whether the command applies to a selected election. The others are skipped without an audit record.</param>
-/// <param name="ToSingle">Returns the body of the command for one election.</param>
+/// <param name="ToSingle">
+/// Returns the body of the command for one election. The preconditions are null if a selector chose the election.
+/// </param>
 internal sealed record BulkForm<TBulk, TBody>(
     string Path,
     string[] Preconditions,

@@ -41,11 +41,11 @@ internal sealed class RoutePipeline(ManagementApi api)
         }
         catch (Exception error) when (!context.Response.HasStarted)
         {
-            await ExplainAsync(context, route, error);
+            await WriteProblemAsync(context, route, error);
         }
     }
 
-    private Task ExplainAsync(HttpContext context, FailoverRoute route, Exception error)
+    private Task WriteProblemAsync(HttpContext context, FailoverRoute route, Exception error)
     {
         var problem = error switch
         {

@@ -86,7 +86,8 @@ internal sealed class BalanceCommand : ClusterCommand
         BalanceReport report;
         do
         {
-            report = await ApproveOption.SendAsync<BalanceReport>(call, plan.Route, Complete(call, plan.Body), key, cancellationToken);
+            report = await ApproveOption.SendAsync<BalanceReport>(
+                call, plan.Route, WithCommonFields(call, plan.Body), key, cancellationToken);
             foreach (var move in report.Moves)
             {
                 moves[move.Election] = move;

@@ -3,8 +3,8 @@ namespace Failover.Cli.Commands;
 /// <summary>Sends the steps of a command on several elections: in batches, or one at a time if the server has no bulk endpoints.</summary>
 /// <param name="call">The invocation.</param>
 /// <param name="key">The idempotency key, from which each election's key is derived.</param>
-/// <param name="complete">Adds the fields that all commands share to a body.</param>
-internal sealed class BulkSender(Call call, string key, Func<CommandBody, CommandBody> complete)
+/// <param name="withCommonFields">Adds the fields that all commands share to a body.</param>
+internal sealed class BulkSender(Call call, string key, Func<CommandBody, CommandBody> withCommonFields)
 {
     /// <summary>Approvals wait for no application, so a larger batch still ends in time. Each batch is summarized in the log.</summary>
     private const int MaxApprovalsPerBatch = 500;
@@ -72,7 +72,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
 
     private async Task SendTogetherAsync(BulkStep[] steps, CancellationToken cancellationToken)
     {
-        var body = complete(steps[0].Body with { Expected = [.. steps.Select(step => step.Expected)] });
+        var body = withCommonFields(steps[0].Body with { Expected = [.. steps.Select(step => step.Expected)] });
         try
         {
             var bulk = await call.Client.ExecuteAsync<BulkResult>($"bulk/{steps[0].Path}", body, key, cancellationToken);
@@ -100,7 +100,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
         const int KeyLength = 32;
         var expected = step.Expected;
         var derived = BulkExecution.DeriveKey(key, $"{expected.Election} {expected.Request} {expected.Revision}")[..KeyLength];
-        var plan = Plan.ForElection(expected.Election, step.Path, complete(step.SingleBody), prompt: "");
+        var plan = Plan.ForElection(expected.Election, step.Path, withCommonFields(step.SingleBody), prompt: "");
         var result = await call.Client.ExecuteAsync(plan.Route, plan.Body, derived, cancellationToken);
         Record([step], result.Outcome, result.Message);
     }

@@ -66,7 +66,7 @@ internal abstract class ClusterCommand : CliCommand
     /// <summary>Sends the request and prints the result.</summary>
     protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
     {
-        var result = await call.Client.ExecuteAsync(plan.Route, Complete(call, plan.Body), key, cancellationToken);
+        var result = await call.Client.ExecuteAsync(plan.Route, WithCommonFields(call, plan.Body), key, cancellationToken);
         Print(call, result);
         if (!call.IsJson && !result.IsDryRun)
         {
@@ -93,7 +93,7 @@ internal abstract class ClusterCommand : CliCommand
         if (Change.NeedsConfirmation(call))
         {
             var preview = await call.Client.ExecuteAsync(
-                plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+                plan.Route, WithCommonFields(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
             call.Printer.Note(ResultView.Verdict(isDryRun: true), ResultView.Sentence(preview.Message));
         }
     }
@@ -102,6 +102,6 @@ internal abstract class ClusterCommand : CliCommand
     protected string KeyOf(Call call) => call.Get(_key) ?? Guid.NewGuid().ToString("N");
 
     /// <summary>Adds the fields that all commands share to the body.</summary>
-    protected CommandBody Complete(Call call, CommandBody body) =>
+    protected CommandBody WithCommonFields(Call call, CommandBody body) =>
         body with { Reason = call.Get(Change.Reason), DryRun = call.Get(Change.DryRun) };
 }

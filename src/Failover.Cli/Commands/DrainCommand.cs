@@ -39,7 +39,7 @@ internal sealed class DrainCommand : MemberCommand
         }
 
         var preview = await ApproveOption.SendAsync<DrainResult>(
-            call, plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+            call, plan.Route, WithCommonFields(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
         if (preview.Handovers is not { } handovers)
         {
             return plan;
@@ -75,7 +75,8 @@ internal sealed class DrainCommand : MemberCommand
             return;
         }
 
-        var result = await ApproveOption.SendAsync<DrainResult>(call, plan.Route, Complete(call, plan.Body), key, cancellationToken);
+        var result = await ApproveOption.SendAsync<DrainResult>(
+            call, plan.Route, WithCommonFields(call, plan.Body), key, cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(result, FailoverJson.Default.DrainResult);

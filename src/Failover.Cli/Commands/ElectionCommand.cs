@@ -174,7 +174,7 @@ internal abstract class ElectionCommand : ClusterCommand
         var prompt = count == 0 ? "" : wording.Prompt(CountText.Of(count, wording.Noun));
         await Change.ConfirmAsync(call, prompt, isForSeveral: true, cancellationToken);
 
-        var sender = new BulkSender(call, KeyOf(call), body => Complete(call, body));
+        var sender = new BulkSender(call, KeyOf(call), body => WithCommonFields(call, body));
         ElectionReport[] reports = [.. selection.Failures, .. await sender.SendAsync(steps, cancellationToken)];
         PrintResults(call, wording, reports);
         BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep]);

@@ -190,7 +190,8 @@ internal sealed class ClusterClient : IDisposable
                 NextServer();
             }
 
-            // A round that the timeout would cancel turns a certain rejection into an unknown outcome.
+            // Unless the outcome is already unknown, start another round only if it has time to finish. A request that the timeout
+            // cancelled would turn a certain rejection into an unknown outcome.
             var leftAfter = _timeout - _clock.GetElapsedTime(started);
             var needed = attempts.MayHaveExecuted ? RetryDelay : (leftBefore - leftAfter) + (2 * RetryDelay);
             if (!attempts.WasReached || leftAfter <= needed)

@@ -159,6 +159,9 @@ internal static class DecisionRules
         return ElectionRules.FindObstacle(transition, election, command.Candidate, command.Force);
     }
 
+    /// <summary>
+    /// Returns the open request if it has the given number and revision. Otherwise records the rejection of the command, and returns null.
+    /// </summary>
     private static (ElectionState, PromotionRequest)? Find(
         Transition transition,
         string verb,

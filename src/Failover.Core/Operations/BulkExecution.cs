@@ -158,7 +158,9 @@ internal static class BulkExecution
         return new WholeCommand(removal with { Election = partition.Set, By = removal.By with { Digest = null } }, partition.Count);
     }
 
-    /// <summary>An invalid note keeps its key, so that the command is rejected for it.</summary>
+    /// <summary>
+    /// Gives each election's command its own idempotency key. An invalid note keeps its key, because a derived key would hide the error.
+    /// </summary>
     private static OperatorCommand WithDerivedKey(OperatorCommand command) => command with
     {
         By = command.By with

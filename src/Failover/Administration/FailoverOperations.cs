@@ -149,7 +149,8 @@ internal sealed class FailoverOperations(
 
     public Task<BulkResult> ExecuteAllAsync(IReadOnlyList<OperatorCommand> commands, CancellationToken cancellationToken = default)
     {
-        // In a retry, the commands whose results have expired would otherwise evict the remaining results before those are read.
+        // Read the stored results before anything is sent. The state keeps only the latest ones, so in a retry, the commands that are
+        // executed again would evict the results of the others.
         var stored = feed.State.Results;
         return BulkExecution.ExecuteAllAsync(
             this,

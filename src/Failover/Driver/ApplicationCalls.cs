@@ -15,12 +15,23 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
 {
     private const string HasStopped = "This member has stopped.";
 
+    /// <summary>Guards <see cref="_earlyReports"/>. The other collections are for the loop thread only.</summary>
     private readonly Lock _gate = new();
+
     private readonly List<PendingCommand> _commands = [];
+
+    /// <summary>
+    /// The coordinator's results that this member has not applied yet. A caller waits for that, so that the state it reads next includes
+    /// its command.
+    /// </summary>
     private readonly List<OperatorResult> _earlyResults = [];
+
     private readonly Dictionary<string, TaskCompletionSource<Explanation?>> _queries = new(StringComparer.Ordinal);
     private readonly Dictionary<long, TaskCompletionSource<bool>> _confirmations = [];
+
+    /// <summary>The latest reports from before <see cref="Open"/>: positions by election, and the health under an empty key.</summary>
     private readonly Dictionary<string, Action<TimeSpan>> _earlyReports = new(StringComparer.Ordinal);
+
     private long _lastConfirmation;
     private volatile IClusterPort? _port;
 
@@ -197,9 +208,9 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     /// <summary>Completes the commands whose results have been applied.</summary>
     public void OnApplied(IReadOnlyList<ClusterEvent> events)
     {
-        foreach (var answered in events.OfType<ClusterEvent.CommandCompleted>())
+        foreach (var completed in events.OfType<ClusterEvent.CommandCompleted>())
         {
-            Complete(answered.Result);
+            Complete(completed.Result);
         }
 
         foreach (var early in _earlyResults.Where(early => feed.State.Results.ContainsKey(early.Key)).ToArray())

@@ -12,7 +12,7 @@ internal sealed class CommandQueue
 
     private readonly SortedDictionary<string, PendingCommand> _pending = new(StringComparer.Ordinal);
 
-    /// <summary>The total size of each member's pending commands.</summary>
+    /// <summary>For each member, the sum of the sizes of its waiters in <see cref="_pending"/>.</summary>
     private readonly Dictionary<string, int> _bytes = new(StringComparer.Ordinal);
 
     /// <summary>A snapshot of the pending commands.</summary>

@@ -23,7 +23,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             OperatorCommand.SetPolicy c when c.Policy.InFormat(state.Format) != c.Policy => SetPolicyInFormat3(state, c),
             OperatorCommand.Reject c when GroupRules.MustKeepRequest(state.Elections[c.Election]) =>
                 [Refuse(c, OperatorOutcome.Conflict, $"{c.Election} has no candidate to reject; remove it if its key is obsolete")],
-            _ when command.ForLog() is { } known => [known],
+            _ when command.ForLog() is { } logCommand => [logCommand],
             OperatorCommand.Approve c => [Approve(state, c)],
             OperatorCommand.PromoteMember c => Promote(state, c),
             OperatorCommand.HandOverLeadership c => HandOver(state, c),

@@ -11,6 +11,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
 {
     private readonly CommandTranslator _translator = new(context, candidates, probes);
 
+    /// <summary>A command stays queued until its result is sent, so it is planned again after a failed proposal.</summary>
     private readonly CommandQueue _queue = new();
 
     /// <summary>Queues a command that a member forwarded. A command that exceeds a limit is rejected immediately.</summary>
@@ -133,17 +134,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
             .Select(completed => completed.Result)
             .LastOrDefault(result => result.Key == command.By.Key);
         var began = applied.Events.OfType<ClusterEvent.HandOverBegan>().FirstOrDefault();
-        var awaited = command is OperatorCommand.ChangeMember ? "members" : "candidates";
-        outcome ??= began is not null
-            ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term)
-            : commands is [Command.ChangeVoters change]
-            ? new OperatorResult(
-                command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change) + DescribeAddress(command, change.Next))
-            : new OperatorResult(
-                command.By.Key,
-                OperatorOutcome.Conflict,
-                $"already in progress, or the {awaited} have not connected to this coordinator yet",
-                command.About);
+        outcome ??= PredictResult(state, command, commands, began);
 
         // A dry run is not recorded, so the state machine's texts can be reworded here.
         var message = command is OperatorCommand.DrainMember drain && outcome.Done
@@ -151,6 +142,28 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
             : DisplayText.Of(outcome.Message);
         message = outcome.Done ? ResultText.WithDryRun(message + DescribeDeposal(state, commands)) : message;
         return outcome with { IsDryRun = true, Message = message };
+    }
+
+    /// <summary>Returns the result of a dry run for a command that its first entry does not complete.</summary>
+    private OperatorResult PredictResult(ClusterState state, OperatorCommand command, Command[] commands, ClusterEvent.HandOverBegan? began)
+    {
+        if (began is not null)
+        {
+            return new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term);
+        }
+
+        if (commands is [Command.ChangeVoters change])
+        {
+            return new OperatorResult(
+                command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change) + DescribeAddress(command, change.Next));
+        }
+
+        var awaited = command is OperatorCommand.ChangeMember ? "members" : "candidates";
+        return new OperatorResult(
+            command.By.Key,
+            OperatorOutcome.Conflict,
+            $"already in progress, or the {awaited} have not connected to this coordinator yet",
+            command.About);
     }
 
     private static string DescribeDeposal(ClusterState state, IReadOnlyList<Command> commands)

@@ -6,6 +6,7 @@ namespace Failover.Coordination.Operators;
 /// </summary>
 internal sealed class PendingCommand
 {
+    /// <summary>At most one waiter per member and digest. Never empty while the command is queued.</summary>
     private readonly List<CommandWaiter> _waiters = [];
 
     public IReadOnlyList<CommandWaiter> Waiters => _waiters;
