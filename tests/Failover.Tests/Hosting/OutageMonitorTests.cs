@@ -209,6 +209,26 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
+    public async Task A_non_voting_member_receives_the_unreachable_voters_from_a_voter_that_is_behind()
+    {
+        await using var cluster = new TestCluster(3, failover => failover.AddElection("orders"));
+        await cluster.StartAsync();
+        await cluster.WaitForCandidatesAsync("orders");
+        await cluster.CrashAsync("n1");
+        await cluster.JoinAsync("x");
+        await cluster.WaitForCandidatesAsync("orders");
+
+        await Task.WhenAll(cluster.CrashAsync("n2"), cluster.CrashAsync("n3"));
+        await cluster.StartAsync("n1");
+
+        var operations = cluster["x"].Host.Services.GetRequiredService<IFailoverOperations>();
+        await cluster.WaitUntilAsync(
+            () => operations.Status is { UnreachableVoters: ["n2", "n3"], Outage: { } outage }
+                && outage.StartsWith("Voter n1 is behind", StringComparison.Ordinal),
+            () => $"x reports '{operations.Status.Outage}'");
+    }
+
+    [Fact]
     public async Task A_member_that_joins_with_another_cluster_id_names_the_setting()
     {
         await using var cluster = new TestCluster(

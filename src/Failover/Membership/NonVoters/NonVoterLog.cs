@@ -142,7 +142,7 @@ internal sealed class NonVoterLog(
         long? waitingSince = null;
         while (true)
         {
-            // Nothing is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
+            // No state is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
             // in entries that would never be applied here.
             var (update, isCurrent) = (connection.Response, Accepts(connection));
             if (isCurrent)
@@ -151,7 +151,8 @@ internal sealed class NonVoterLog(
             }
             else
             {
-                Outage = new Outage($"Voter {member} is behind the state that this member has already applied. {update.Outage}".TrimEnd());
+                var text = $"Voter {member} is behind the state that this member has already applied. {update.Outage}".TrimEnd();
+                Outage = new Outage(text, update.UnreachableVoters);
             }
 
             if (update.IsJoined)
