@@ -11,7 +11,8 @@ namespace Failover.Leases;
 internal readonly record struct LocalDelays(TimeSpan Gc, TimeSpan Throttled, TimeSpan Paused, TimeSpan ThreadPool)
 {
     private const string BlockingAdvice =
-        "Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads or Failover:LeaseDuration.";
+        "Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads. To tolerate such a wait, raise " +
+        "Failover:MaxThreadPoolDelay, or Failover:LeaseDuration if the wait was already below that limit.";
 
     private const string DiskAdvice =
         "The data directory was being written, and the Raft library blocks up to two pool threads while it flushes. If that disk is " +
