@@ -101,9 +101,11 @@ internal sealed class PolicyOptions
         AutomaticHandover = call.Get(_automaticHandover) ?? policy.AutomaticHandover,
         MostPromotions = call.Get(_maxPromotions) is { } max ? (int?)Positive(max) : policy.MostPromotions,
         WindowMs = (long?)call.Get(_window)?.TotalMilliseconds ?? policy.WindowMs,
-        WithinLabel = call.Get(_withinLabel) is { } label ? (label == None ? null : label) : policy.WithinLabel,
+        WithinLabel = call.Get(_withinLabel) is { } label ? LabelOrNull(label) : policy.WithinLabel,
     };
 
     /// <summary>Maps zero, which represents "never" and "none", to null.</summary>
     private static long? Positive(long value) => value > 0 ? value : null;
+
+    private static string? LabelOrNull(string label) => label == None ? null : label;
 }

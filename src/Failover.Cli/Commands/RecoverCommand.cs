@@ -54,8 +54,8 @@ internal sealed class RecoverCommand : CliCommand
                 "if they keep running, there are two clusters with two leaders."));
         }
 
-        var condition =
-            others.Length == 0 ? "" : $", {(request.IsForced ? "even if" : "unless")} the address of {others} accepts connections";
+        var conjunction = request.IsForced ? "even if" : "unless";
+        var condition = others.Length == 0 ? "" : $", {conjunction} the address of {others} accepts connections";
         var message = $"{found.Member} becomes the only voter at its next start{condition}";
         if (!isDryRun)
         {

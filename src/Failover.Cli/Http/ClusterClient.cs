@@ -237,10 +237,12 @@ internal sealed class ClusterClient : IDisposable
         }
         catch (OperationCanceledException) when (linked.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            var attempt = request.Content is CommandContent { WasSent: false }
-                ? Attempt.NotReached(server, NoConnection)
-                : Attempt.Lost(server, deadline.IsCancellationRequested ? NoResponse : NoResponseYet);
-            return attempt with { IsTimedOut = true };
+            if (request.Content is CommandContent { WasSent: false })
+            {
+                return Attempt.NotReached(server, NoConnection) with { IsTimedOut = true };
+            }
+
+            return Attempt.Lost(server, deadline.IsCancellationRequested ? NoResponse : NoResponseYet) with { IsTimedOut = true };
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -18,9 +18,14 @@ internal static class ProgramFile
 
     private static string[] FindFiles(string program)
     {
-        // On Windows, an entry of PATH may be quoted.
         var path = Environment.GetEnvironmentVariable("PATH") ?? "";
-        var folders = IsPath(program) ? [""] : (OperatingSystem.IsWindows() ? path.Replace("\"", "") : path).Split(Path.PathSeparator);
+        if (OperatingSystem.IsWindows())
+        {
+            // An entry of PATH may be quoted.
+            path = path.Replace("\"", "");
+        }
+
+        var folders = IsPath(program) ? [""] : path.Split(Path.PathSeparator);
         return
         [
             .. folders.SelectMany(folder => Extensions.Select(extension => Path.Combine(folder, program + extension)))

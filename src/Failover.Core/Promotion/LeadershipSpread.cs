@@ -71,10 +71,22 @@ internal sealed class LeadershipSpread
         {
             if (next != slot)
             {
-                var cost = _home[election] == slot ? 0 : _home[election] == next ? 2 : 1;
+                var cost = CostIndexOf(election, slot, next);
                 (_movable[slot, next, cost] ??= new Stack<int>()).Push(election);
             }
         }
+    }
+
+    /// <summary>Returns the position in <see cref="Costs"/> of a move between two members.</summary>
+    private int CostIndexOf(int election, int from, int to)
+    {
+        const int AwayFromLeader = 0, BetweenOthers = 1, BackToLeader = 2;
+        if (_home[election] == from)
+        {
+            return AwayFromLeader;
+        }
+
+        return _home[election] == to ? BackToLeader : BetweenOthers;
     }
 
     private bool TryImprove()

@@ -253,10 +253,15 @@ internal sealed class FailoverMetrics : IDisposable
     private IEnumerable<Measurement<long>> ObserveLogSize() =>
         LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];
 
-    private IEnumerable<Measurement<double>> ObserveLease() =>
-        _leaseRemaining() is { } remaining ? [new Measurement<double>(remaining.TotalSeconds, _cluster)]
-        : Volatile.Read(ref _isStarted) ? [new Measurement<double>(0, _cluster)]
-        : [];
+    private IEnumerable<Measurement<double>> ObserveLease()
+    {
+        if (_leaseRemaining() is { } remaining)
+        {
+            return [new Measurement<double>(remaining.TotalSeconds, _cluster)];
+        }
+
+        return Volatile.Read(ref _isStarted) ? [new Measurement<double>(0, _cluster)] : [];
+    }
 
     private IEnumerable<Measurement<double>> ObserveCertificate() =>
         Certificates is { } certificates ? [new Measurement<double>(certificates.Remaining.TotalSeconds, _cluster)] : [];

@@ -136,14 +136,21 @@ public static class FileFence
         }
     }
 
+    private static string? FindLockingProblem(FileStream file)
+    {
+        if (ExclusiveFile.IsOpenToOthers(file.Name))
+        {
+            return ExclusiveFile.LockingProblem ?? "Some network volumes do not support locks: mount it with locks, or use a local disk.";
+        }
+
+        return LocalLocks.FindOption(file.SafeFileHandle) is { } option
+            ? $"Its volume is mounted with the option '{option}', which hides locks from other machines. Mount it without that option."
+            : null;
+    }
+
     private static void EnsureLocked(FileStream file)
     {
-        var cause = !ExclusiveFile.IsOpenToOthers(file.Name)
-            ? LocalLocks.FindOption(file.SafeFileHandle) is { } option
-                ? $"Its volume is mounted with the option '{option}', which hides locks from other machines. Mount it without that option."
-                : null
-            : ExclusiveFile.LockingProblem ?? "Some network volumes do not support locks: mount it with locks, or use a local disk.";
-        if (cause is not null)
+        if (FindLockingProblem(file) is { } cause)
         {
             throw new IOException(
                 $"Two leaders could write concurrently, because locks have no effect on the fence '{file.Name}'. {cause} For other ways " +

@@ -20,7 +20,16 @@ internal sealed partial class BootTimeProvider : TimeProvider
 
     private BootTimeProvider()
     {
-        var clock = OperatingSystem.IsLinux() ? ClockOf(OSPlatform.Linux) : OperatingSystem.IsMacOS() ? ClockOf(OSPlatform.OSX) : null;
+        int? clock = null;
+        if (OperatingSystem.IsLinux())
+        {
+            clock = ClockOf(OSPlatform.Linux);
+        }
+        else if (OperatingSystem.IsMacOS())
+        {
+            clock = ClockOf(OSPlatform.OSX);
+        }
+
         _clock = clock is { } id && TryRead(id, out _) ? id : null;
     }
 
@@ -30,7 +39,16 @@ internal sealed partial class BootTimeProvider : TimeProvider
     public override long TimestampFrequency => _clock is null ? base.TimestampFrequency : NanosecondsPerSecond;
 
     /// <summary>Returns the id of a platform's monotonic clock that keeps running during sleep, or null to use the default.</summary>
-    public static int? ClockOf(OSPlatform platform) => platform == OSPlatform.Linux ? 7 : platform == OSPlatform.OSX ? 4 : null;
+    public static int? ClockOf(OSPlatform platform)
+    {
+        const int LinuxClockBootTime = 7, MacClockMonotonicRaw = 4;
+        if (platform == OSPlatform.Linux)
+        {
+            return LinuxClockBootTime;
+        }
+
+        return platform == OSPlatform.OSX ? MacClockMonotonicRaw : null;
+    }
 
     /// <inheritdoc />
     public override long GetTimestamp()

@@ -18,9 +18,18 @@ internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit,
     /// </summary>
     public bool IsHung()
     {
-        var (since, passed) = (busySince(), time.GetElapsedTime(_checkedAt));
+        var since = busySince();
+        var passed = time.GetElapsedTime(_checkedAt);
         _checkedAt = time.GetTimestamp();
-        BusyFor = since is null || since != _busySince ? TimeSpan.Zero : BusyFor + (passed < _maxStep ? passed : _maxStep);
+        if (since is null || since != _busySince)
+        {
+            BusyFor = TimeSpan.Zero;
+        }
+        else
+        {
+            BusyFor += passed < _maxStep ? passed : _maxStep;
+        }
+
         _busySince = since;
         return BusyFor >= limit();
     }

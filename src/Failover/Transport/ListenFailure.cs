@@ -16,10 +16,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortConnector co
     /// <summary>Returns the same socket error with an actionable message.</summary>
     public async Task<SocketException> ExplainAsync(SocketException error, EndPoint address, CancellationToken cancellationToken)
     {
-        var setting = options.ListenEndPoint is not null ? "Failover:ListenAddress"
-            : options.Voters.Value.FindConfiguredAddress(options.Self) is { } configured && configured != EndPointText.Format(address)
-                ? "recorded in its data directory; 'failover set-address' changes it"
-            : $"Failover:Members:{options.Self}";
+        var setting = DescribeSetting(address);
         var reason = error.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>
@@ -36,6 +33,22 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortConnector co
         return new SocketException(
             (int)error.SocketErrorCode,
             $"Member '{options.Self}' cannot listen on {EndPointText.Format(address)} ({setting}): {reason}.");
+    }
+
+    /// <summary>Names where the address comes from, so that the user changes it in the right place.</summary>
+    private string DescribeSetting(EndPoint address)
+    {
+        if (options.ListenEndPoint is not null)
+        {
+            return "Failover:ListenAddress";
+        }
+
+        if (options.Voters.Value.FindConfiguredAddress(options.Self) is { } configured && configured != EndPointText.Format(address))
+        {
+            return "recorded in its data directory; 'failover set-address' changes it";
+        }
+
+        return $"Failover:Members:{options.Self}";
     }
 
     private static int PortOf(EndPoint address) => address switch
