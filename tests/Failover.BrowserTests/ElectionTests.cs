@@ -66,12 +66,14 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
     [InlineData("cut-leader")]
     public async Task The_lease_counts_down_before_a_successor_is_promoted(string fault)
     {
+        // The plot begins before the fault, so it can also show a failover of the previous test.
+        var term = (long)(await comparison.SnapshotAsync())["columns"]![0]!["term"]!;
         await _page.RunAsync(fault, 60);
 
         await Expect(_page.Automatic.Locator(".countdown:visible")).ToHaveTextAsync(new Regex(@"^[01]\.\d sleft on n\d’s\slease$"));
         await _view.ScreenshotAsync($"lesson-countdown-{fault}");
         var lanes = await WaitForAsync(column =>
-            (string)column["mode"]! != "automatic" || column["experiment"]!["led"]!.AsArray().Count > 1);
+            (string)column["mode"]! != "automatic" || column["experiment"]!["led"]!.AsArray().Any(led => (long)led!["term"]! > term));
 
         // Times are seconds ago. A late renewal starts a new series, so one leader may have several.
         var (leases, led) = (lanes[0]["experiment"]!["leases"]!.AsArray(), lanes[0]["experiment"]!["led"]!.AsArray());

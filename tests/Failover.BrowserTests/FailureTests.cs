@@ -146,6 +146,14 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         await view.Page.Context.SetOfflineAsync(false);
         await Expect(connection).ToContainTextAsync("Live from n1");
 
+        // The next response can remove the notice before a poll sees it.
+        await view.Page.EvaluateAsync("""
+            () => {
+              const notice = document.getElementById('notice');
+              new MutationObserver(() => window.wasLost ||= notice.textContent.includes('is lost'))
+                .observe(notice, { childList: true, characterData: true, subtree: true });
+            }
+            """);
         var asked = 0;
         await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
         {
@@ -154,7 +162,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
                 await route.ContinueAsync();
             }
         });
-        await view.Page.WaitForFunctionAsync("() => document.getElementById('notice').textContent.includes('is lost')");
+        await view.Page.WaitForFunctionAsync("() => window.wasLost");
         await Expect(connection).ToContainTextAsync("Live from n1");
         Assert.StartsWith(_cluster.Address("n1"), view.Page.Url, StringComparison.Ordinal);
         view.AssertNoFault();
