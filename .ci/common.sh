@@ -81,14 +81,20 @@ test_under_wine() {
   step wine_run 8 test Failover.AspNetCore.Tests
 }
 
-# Tests what was built before. $1 is the number of minutes after which a silent test counts as hung.
+# record_tests MINUTES COMMAND... tests what was built before, and adds the results to the totals.
+# A test that is silent for that many minutes counts as hung.
+record_tests() {
+  "${@:2}" --no-build --results-directory "$scratch/results" --hangdump --hangdump-type Mini --hangdump-timeout "$1m" 2>&1 |
+    tee -a "$scratch/log"
+}
+
+# run_tests MINUTES runs the README's test command.
 run_tests() {
   local command
   read -ra command < <(sed -n 's|^\(dotnet test[^#]*\).*|\1|p' README.md)
   [ "${#command[@]}" -gt 0 ] || { echo "README.md has no line that starts with 'dotnet test'"; return 1; }
   echo "${command[*]}"
-  "${command[@]}" --no-build --results-directory "$scratch/results" --hangdump --hangdump-type Mini --hangdump-timeout "$1m" 2>&1 |
-    tee "$scratch/log"
+  record_tests "$1" "${command[@]}"
 }
 
 # wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project. A program counts as one test.
@@ -116,7 +122,7 @@ wine_run() {
   return "$result"
 }
 
-count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null | tail -n 1; }
+count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null | awk '{ sum += $1 } END { print sum }'; }
 
 # Prints "N passed, N failed", with ", N skipped" if there are any, and exits.
 finish() {

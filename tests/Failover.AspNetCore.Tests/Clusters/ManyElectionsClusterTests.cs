@@ -143,7 +143,7 @@ public sealed class ManyElectionsClusterTests
     [Collection<RunsAlone>]
     public sealed class AtDefaultTimings
     {
-        [MoreFact]
+        [IdleFact]
         public Task Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record() =>
             new ManyElectionsClusterTests { HasDefaultTimings = true }
                 .Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record();

@@ -230,7 +230,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         Assert.Equal(next.Term, leader.GetProperty("term").GetInt64());
     }
 
-    [MoreFact]
+    [IdleFact]
     public async Task After_a_crash_of_the_program_the_gap_is_at_most_its_start_time_plus_two_normal_failovers()
     {
         const int Samples = 3;

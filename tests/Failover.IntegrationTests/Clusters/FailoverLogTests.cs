@@ -36,7 +36,7 @@ public sealed class FailoverLogTests
     [Collection<RunsAlone>]
     public sealed class AtDefaultTimings
     {
-        [MoreFact]
+        [IdleFact]
         public Task A_crash_of_400_leaderships_is_at_most_three_events_on_each_member() =>
             new FailoverLogTests { HasDefaultTimings = true }.FailOverAsync(400, VacancyCause.CrashConfirmed);
     }

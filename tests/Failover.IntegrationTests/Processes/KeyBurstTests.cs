@@ -23,16 +23,16 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
     private readonly ConcurrentQueue<string> _log = [];
     private volatile int _elections;
 
-    [MoreFact]
+    [IdleFact]
     public Task Voters_join_and_leave_10000_keys_without_losing_a_lease() => RunAsync(10_000, voters: Replicas);
 
-    [MoreFact]
+    [IdleFact]
     public Task Voters_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: Replicas);
 
-    [MoreFact]
+    [IdleFact]
     public Task Non_voting_members_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: ["voter"]);
 
-    [MoreFact]
+    [IdleFact]
     public async Task A_coordinator_change_during_a_SetAsync_of_49000_keys_costs_no_lease()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signal that suspends a process.");

@@ -23,7 +23,7 @@ public sealed class StarvationTests
     [MoreFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_host_names() => StarveAllAsync(new() { Host = "localhost" });
 
-    [MoreFact]
+    [IdleFact]
     public Task A_spike_in_all_members_ends_no_leadership_at_default_timings() => StarveAllAsync(new() { Settings = [] });
 
     [MoreFact]
@@ -55,7 +55,7 @@ public sealed class StarvationTests
         await ReplaceStarvedLeaderAsync(cluster);
     }
 
-    [MoreFact]
+    [IdleFact]
     public async Task A_non_voting_leader_that_is_starved_for_20_seconds_is_replaced_and_rejoins()
     {
         await using var cluster = new StarvingCluster { Settings = [] };
@@ -68,7 +68,7 @@ public sealed class StarvationTests
         cluster.AssertNoOverlap();
     }
 
-    [MoreFact]
+    [IdleFact]
     public async Task A_voting_leader_that_is_starved_for_20_seconds_is_replaced_and_rejoins()
     {
         await using var cluster = new StarvingCluster { Settings = [] };

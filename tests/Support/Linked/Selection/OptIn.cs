@@ -6,6 +6,9 @@ internal static class OptIn
     /// <summary>Adds slow variations of scenarios that the default run already covers. Set by <c>.ci/long</c>.</summary>
     public const string MoreCases = "FAILOVER_TEST_CASES";
 
+    /// <summary>Adds the tests that need an otherwise idle machine. Set by <c>.ci/long</c> for a separate step.</summary>
+    public const string IdleMachine = "FAILOVER_TEST_IDLE";
+
     /// <summary>Adds the tests that publish applications or build older releases. Set by <c>.ci/run</c>.</summary>
     public const string Packages = "FAILOVER_TEST_PACKAGES";
 
