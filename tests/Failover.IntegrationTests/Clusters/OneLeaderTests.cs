@@ -129,6 +129,9 @@ public sealed class OneLeaderTests
             await cluster.WaitForCandidatesAsync(Election);
             var leader = await cluster.WaitForLeaderAsync(Election);
             var term = leader.Election(Election).Leadership!.Term;
+
+            // A handover that arrives before the service has started prevents its start, so nothing would be stuck.
+            await cluster.WaitUntilAsync(() => stuck.BeganAt(term) is not null, () => "the leader's service does not run");
             var target = cluster.Names.First(name => name != leader.Name && name != leader.Coordinator);
             var by = new OperatorNote("ann", "it hangs", "key-1", "test");
             await leader.Operations()
