@@ -186,7 +186,7 @@ internal sealed class LeaderServiceRunner(
     /// <summary>Creates the service in a scope, runs it and disposes of it. Returns the exception that it threw, if any.</summary>
     private async Task<Exception?> ExecuteAsync(HeldLeadership leadership)
     {
-        // Services that block, as synchronous queue consumers do, would starve the thread pool that lease renewals need.
+        // Services that block, as synchronous queue consumers do, would starve the thread pool that log entries and connections need.
         await StartThreads;
         if (!leadership.MayBegin)
         {
