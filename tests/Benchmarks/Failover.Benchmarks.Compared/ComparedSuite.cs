@@ -117,9 +117,10 @@ internal static class ComparedSuite
                 for (var run = 0; run < runs; run++)
                 {
                     ComparedCluster[] due = [.. clusters.Where(cluster => !cluster.TimesOf(signal).Contains(double.PositiveInfinity))];
-                    foreach (var cluster in due)
+                    for (var turn = 0; turn < due.Length; turn++)
                     {
-                        await cluster.SignalLeaderAsync(signal);
+                        // The order rotates, because the first fault finds an idle machine and the others follow a recovery.
+                        await due[(run + turn) % due.Length].SignalLeaderAsync(signal);
                         await Task.Delay(Gap, TimeProvider.System);
                     }
 
