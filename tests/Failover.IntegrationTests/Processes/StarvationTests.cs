@@ -20,7 +20,7 @@ public sealed class StarvationTests
     [MoreFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_addresses() => StarveAllAsync(new() { UsesTls = true });
 
-    [MoreFact]
+    [Fact]
     public Task A_spike_in_all_members_ends_no_leadership_with_host_names() => StarveAllAsync(new() { Host = "localhost" });
 
     [IdleFact]
