@@ -75,9 +75,11 @@ internal sealed class AuditVerifyCommand : CliCommand
 
     private static async Task<ChainReport> CheckFileAsync(string file, CancellationToken cancellationToken)
     {
+        // A member may be appending to the file. On Windows, the default sharing mode would fail either its write or this read.
+        using var reader = new StreamReader(file, new FileStreamOptions { Share = FileShare.ReadWrite });
         var check = new ChainCheck();
         var number = 0L;
-        await foreach (var line in File.ReadLinesAsync(file, cancellationToken))
+        while (await reader.ReadLineAsync(cancellationToken) is { } line)
         {
             number++;
             if (!string.IsNullOrWhiteSpace(line))

@@ -69,6 +69,19 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
+    public async Task Verifies_a_file_that_a_member_has_open_for_writing()
+    {
+        await using var member = await FakeMember.StartAsync(new FakeCluster(records: 5));
+        Assert.Equal(0, await new Tool(member).RunAsync("audit", "export", "--file", FilePath));
+        await using var sink = new FileStream(FilePath, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
+        var check = new Tool();
+
+        Assert.Equal(0, await check.RunAsync("audit", "verify", "--file", FilePath));
+
+        Assert.Contains("Intact: 5 records", check.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Exports_new_records_to_standard_output()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster(records: 5));

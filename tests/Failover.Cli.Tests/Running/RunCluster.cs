@@ -68,14 +68,7 @@ internal sealed class RunCluster : IAsyncDisposable
     public string Url => $"http://127.0.0.1:{_http.Number}";
 
     /// <summary>What the programs have recorded, in order, without a line that is still being written.</summary>
-    public string[] Journal
-    {
-        get
-        {
-            using var reader = new StreamReader(File.Open(_folder.PathOf("journal"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-            return reader.ReadToEnd().Split('\n')[..^1];
-        }
-    }
+    public string[] Journal => LiveFile.ReadLines(_folder.PathOf("journal"));
 
     public Process this[string member] => _wrappers[member];
 

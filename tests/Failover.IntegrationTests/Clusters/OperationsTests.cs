@@ -266,9 +266,10 @@ public sealed class OperationsTests : IAsyncLifetime
         var count = _cluster["n1"].Operations().Status.AuditCount;
         var files = Enumerable.Range(1, 3).Select(number => Path.Combine(_audit, $"{number}.jsonl")).ToArray();
         await _cluster.WaitUntilAsync(
-            () => files.All(file => File.Exists(file) && File.ReadLines(file).Count() >= count), () => "the audit files are not complete");
+            () => files.All(file => File.Exists(file) && LiveFile.ReadLines(file).Length >= count),
+            () => "the audit files are not complete");
 
-        var texts = files.Select(file => File.ReadLines(file).Take((int)count).ToArray()).ToArray();
+        var texts = files.Select(file => LiveFile.ReadLines(file).Take((int)count).ToArray()).ToArray();
         Assert.Equal(texts[0], texts[1]);
         Assert.Equal(texts[0], texts[2]);
         AuditRecord[] records = [.. texts[0].Select(line => System.Text.Json.JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord)!)];
