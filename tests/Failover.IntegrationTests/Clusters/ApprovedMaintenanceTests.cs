@@ -1,3 +1,4 @@
+using Failover.Administration;
 using Failover.Shared;
 using static Failover.IntegrationTests.Clusters.MaintainedCluster;
 
@@ -214,16 +215,21 @@ public sealed class ApprovedMaintenanceTests
     }
 
     [MoreFact]
-    public async Task A_balance_of_49000_keys_moves_2_percent_or_more_in_each_batch()
+    public async Task A_balance_of_49000_keys_moves_4_percent_in_each_batch_unless_its_time_runs_out()
     {
         await using var cluster = await StartAsync(keys: ManyKeys, approvals: 0, hasServices: false);
 
         BalanceReport report;
         do
         {
+            var started = TimeProvider.System.GetTimestamp();
             report = await cluster.Operations.BalanceAsync(new BalanceRequest(Note("alice")), Token);
+            var isOutOfTime = TimeProvider.System.GetElapsedTime(started) >= Balance.StartTimeout;
+            var isFull = report.Moves.Count == ManyKeys / 25;
+
+            Assert.NotEmpty(report.Moves);
             Assert.All(report.Moves, move => Assert.Equal(OperatorOutcome.Done, move.Outcome));
-            Assert.True(report.Remaining == 0 || report.Moves.Count >= ManyKeys / 50, $"A batch had only {report.Moves.Count} moves.");
+            Assert.True(isFull || isOutOfTime || report.Remaining == 0, $"A batch had {report.Moves.Count} moves.");
         }
         while (report.Remaining > 0);
 

@@ -22,7 +22,7 @@ internal sealed class Balance(IFailoverOperations operations, ClusterFeed feed, 
     private const int MaxAtOnce = 32;
 
     /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
+    internal static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     private string Reason =>
         $"{ReasonPrefix}{PlainText.Shorten(by.Reason ?? "spreads the leaderships", CommandLimits.Reason - ReasonPrefix.Length)}";
