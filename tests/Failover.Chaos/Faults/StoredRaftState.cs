@@ -12,18 +12,22 @@ namespace Failover.Chaos.Faults;
 /// <param name="Stored">The index of the last entry in the log or in a snapshot.</param>
 internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowledged, long Stored)
 {
-    /// <summary>The first byte of the file if there is no vote. The remaining bytes may be left over from an earlier vote.</summary>
+    /// <summary>The byte after the Raft term if there is no vote. The bytes of the vote then have no meaning.</summary>
     private const byte NoVote = 0;
+
+    private const int VoteOffset = sizeof(long) + 1;
+    private const int VoteLength = 28;
 
     /// <summary>Reads a directory, which must not be in use.</summary>
     public static StoredRaftState Read(string directory)
     {
-        var state = File.ReadAllBytes(Path.Combine(directory, "raft", "state"));
+        // Not raft/state, which is only a copy for earlier releases.
+        var hardState = File.ReadAllBytes(Path.Combine(directory, "promise"));
         var checkpoint = File.ReadAllBytes(Path.Combine(directory, "raft", "checkpoint"));
         var progress = File.ReadAllBytes(Path.Combine(directory, "progress"));
         return new StoredRaftState(
-            state.Length < sizeof(long) ? 0 : BinaryPrimitives.ReadInt64LittleEndian(state.AsSpan(state.Length - sizeof(long))),
-            state.Length > sizeof(long) && state[0] != NoVote ? Convert.ToHexString(state.AsSpan(0, state.Length - sizeof(long))) : "",
+            BinaryPrimitives.ReadInt64LittleEndian(hardState),
+            hardState[sizeof(long)] == NoVote ? "" : Convert.ToHexString(hardState, VoteOffset, VoteLength),
             progress.Length < sizeof(long) ? 0 : BinaryPrimitives.ReadInt64LittleEndian(progress),
             Math.Max(SnapshotIndex(directory), checkpoint.Length < 20 ? 0 : BinaryPrimitives.ReadInt64LittleEndian(checkpoint.AsSpan(12))));
     }

@@ -56,12 +56,23 @@ public sealed class DamageTests : IDisposable
         Assert.NotNull(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20).DescribeLoss(persisted));
     }
 
+    [Fact]
+    public void Damage_to_the_copy_for_earlier_releases_is_not_a_loss()
+    {
+        var persisted = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20);
+
+        File.WriteAllBytes(Path.Combine(_directory, "raft", "state"), new byte[37]);
+
+        Assert.Equal(7, persisted.RaftTerm);
+        Assert.Null(persisted.DescribeLoss(StoredRaftState.Read(_directory)));
+    }
+
     private StoredRaftState Write(long raftTerm, byte vote, long acknowledged, long stored, byte hasVote = 1)
     {
         var raft = Directory.CreateDirectory(Path.Combine(_directory, "raft")).FullName;
-        byte[] state = [hasVote, vote, .. new byte[8]];
-        BinaryPrimitives.WriteInt64LittleEndian(state.AsSpan(2), raftTerm);
-        File.WriteAllBytes(Path.Combine(raft, "state"), state);
+        byte[] hardState = [.. new byte[8], hasVote, vote, .. new byte[31]];
+        BinaryPrimitives.WriteInt64LittleEndian(hardState, raftTerm);
+        File.WriteAllBytes(Path.Combine(_directory, "promise"), hardState);
         var checkpoint = new byte[20];
         BinaryPrimitives.WriteInt64LittleEndian(checkpoint.AsSpan(12), stored);
         File.WriteAllBytes(Path.Combine(raft, "checkpoint"), checkpoint);
