@@ -117,6 +117,10 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await Expect(page.Page.Locator("button[data-act]:enabled:not([data-act=explain])")).ToHaveCountAsync(0);
         await Expect(page.Page).ToHaveTitleAsync(new Regex("^No majority · "));
         await view.ScreenshotAsync("no-majority");
+
+        await _cluster.RestoreAsync();
+        Assert.True((bool)(await _cluster.StatusAsync(leader))["hasSession"]!);
+        await Expect(page.Election).ToContainTextAsync($"{await _cluster.LeaderAsync()} leads");
     }
 
     private static async Task RejectAsync(OperatorPage page)

@@ -162,17 +162,24 @@ internal sealed class Cluster : IAsyncDisposable
     /// </summary>
     private async Task<bool> IsRestoredAsync()
     {
-        JsonNode status;
+        JsonNode[] views;
         try
         {
-            status = await StatusAsync("n1");
+            views = await Task.WhenAll(Running.Select(StatusAsync));
         }
         catch (HttpRequestException)
         {
-            // The member is still starting.
+            // A member is still starting.
             return false;
         }
 
+        // After the loss of a majority, the log lists a dead leader's session for one more lease. Only its new process knows better.
+        if (!views.All(view => (bool)view["hasSession"]!))
+        {
+            return false;
+        }
+
+        var status = views.MaxBy(view => (long)view["index"]!)!;
         var (members, election) = (status["members"]!.AsArray(), status["elections"]!.AsArray().FirstOrDefault());
         if (election is null || members.Any(member => member!["session"] is null))
         {
