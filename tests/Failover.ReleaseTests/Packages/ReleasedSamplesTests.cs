@@ -26,6 +26,13 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 
         await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{CurrentPackages()}</Project>", StringComparison.Ordinal));
         packages.WriteSources(release);
+        if (commit == Releases.First)
+        {
+            // This demo counts a backlog as lost after 30 s. Later ones wait for as long as a busy machine makes progress.
+            await EditAsync(
+                Path.Combine(release, "samples", "Demo", "Script.cs"),
+                text => text.Replace("FinishAsync(Patience)", "FinishAsync(TimeSpan.FromMinutes(3))", StringComparison.Ordinal));
+        }
 
         // The demo injects faults into three processes, and fails if a guarantee is violated. APIs that have since become obsolete
         // cause only warnings.
