@@ -21,10 +21,30 @@ public sealed class ColumnTests
         Assert.Contains("Failover:LeaseDuration", error.Message, StringComparison.Ordinal);
     }
 
-    [OptInTheory(OptIn.MoreCases)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_leader_is_frozen_at_the_chosen_moment_in_nine_of_ten_runs(bool isInWrite)
+    [IdleFact]
+    public Task A_leader_is_frozen_before_a_write_in_nine_of_ten_runs() => FreezeTenTimesAsync(isInWrite: false);
+
+    [IdleFact]
+    public Task A_leader_is_frozen_in_a_write_in_nine_of_ten_runs() => FreezeTenTimesAsync(isInWrite: true);
+
+    [MoreFact]
+    public async Task The_delayed_policy_promotes_after_its_delay_without_an_operator()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var column = new Column(PromotionMode.Delayed(seconds: 2), new Workload(TasksPerSecond: 1, HashRounds: 1));
+        await column.StartAsync(TimeSpan.FromMinutes(2), cancellation);
+        await Eventually.TrueAsync(() => column.Leader is not null);
+        var old = column.Leader!.Instance;
+
+        var replaced = Eventually.TrueAsync(() => column.Leader is { } leader && leader.Instance != old);
+        await column.Faults.ApplyAsync(FaultKind.KillLeader, TimeSpan.FromMinutes(5), endEarly: replaced, cancellation);
+        await replaced;
+
+        var vacancy = column.Ledger.Vacancies(0, long.MaxValue).Last(vacancy => vacancy.Before.Instance == old);
+        Assert.True(vacancy is { ByAnother: true, Seconds: >= 2 }, $"{vacancy}");
+    }
+
+    private static async Task FreezeTenTimesAsync(bool isInWrite)
     {
         var cancellation = TestContext.Current.CancellationToken;
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
@@ -48,22 +68,5 @@ public sealed class ColumnTests
 
         TestContext.Current.SendDiagnosticMessage($"in a write: {isInWrite}; intended outcomes: {runs.Count(run => run)} of 10");
         Assert.True(runs.Count(run => run) >= 9, string.Join(", ", runs));
-    }
-
-    [MoreFact]
-    public async Task The_delayed_policy_promotes_after_its_delay_without_an_operator()
-    {
-        var cancellation = TestContext.Current.CancellationToken;
-        await using var column = new Column(PromotionMode.Delayed(seconds: 2), new Workload(TasksPerSecond: 1, HashRounds: 1));
-        await column.StartAsync(TimeSpan.FromMinutes(2), cancellation);
-        await Eventually.TrueAsync(() => column.Leader is not null);
-        var old = column.Leader!.Instance;
-
-        var replaced = Eventually.TrueAsync(() => column.Leader is { } leader && leader.Instance != old);
-        await column.Faults.ApplyAsync(FaultKind.KillLeader, TimeSpan.FromMinutes(5), endEarly: replaced, cancellation);
-        await replaced;
-
-        var vacancy = column.Ledger.Vacancies(0, long.MaxValue).Last(vacancy => vacancy.Before.Instance == old);
-        Assert.True(vacancy is { ByAnother: true, Seconds: >= 2 }, $"{vacancy}");
     }
 }
