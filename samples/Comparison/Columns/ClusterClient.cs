@@ -15,7 +15,9 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
     public async Task<IReadOnlyList<JsonElement>> StatusAsync(CancellationToken cancellationToken)
     {
         var responses = await Task.WhenAll(
-            cluster.Running.Where(isReachable).Select(name => ReadStatusAsync(_http, cluster.HttpAddress(name), cancellationToken)));
+            cluster.Running
+                .Where(isReachable)
+                .Select(name => ReadStatusAsync(_http, cluster.HttpAddress(name), StatusTimeout, cancellationToken)));
         return
         [
             .. responses
@@ -77,10 +79,10 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
     }
 
     /// <summary>Returns one member's status, or null on any network error, because the member may be exiting.</summary>
-    public static async Task<JsonElement?> ReadStatusAsync(HttpClient http, Uri member, CancellationToken cancellationToken)
+    public static async Task<JsonElement?> ReadStatusAsync(HttpClient http, Uri member, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        patience.CancelAfter(StatusTimeout);
+        patience.CancelAfter(timeout);
         try
         {
             return await http.GetFromJsonAsync<JsonElement>(new Uri(member, "/failover/status"), patience.Token);

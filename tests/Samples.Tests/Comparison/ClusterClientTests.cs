@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json;
 using Comparison.Columns;
 
 namespace Samples.Tests.Comparison;
@@ -17,19 +18,41 @@ public sealed class ClusterClientTests
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var serving = ServeAsync(listener, Encoding.ASCII.GetBytes(answer));
-        using var http = new HttpClient();
+        using var stop = new CancellationTokenSource();
+        var serving = ServeAsync(listener, Encoding.ASCII.GetBytes(answer), stop.Token);
 
-        Assert.Null(await ClusterClient.ReadStatusAsync(http, new Uri($"http://{listener.LocalEndpoint}"), TestContext.Current.CancellationToken));
-        await serving;
+        // Without a timeout, only the response can end the call.
+        Assert.Null(await ReadStatusAsync(listener, Timeout.InfiniteTimeSpan));
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving);
     }
 
-    /// <summary>Reads the request, sends part of a response, and closes the connection.</summary>
-    private static async Task ServeAsync(TcpListener listener, byte[] answer)
+    [Fact]
+    public async Task A_timeout_counts_as_no_response()
     {
-        using var client = await listener.AcceptTcpClientAsync(TestContext.Current.CancellationToken);
-        var stream = client.GetStream();
-        await stream.ReadAtLeastAsync(new byte[1_024], 1, cancellationToken: TestContext.Current.CancellationToken);
-        await stream.WriteAsync(answer, TestContext.Current.CancellationToken);
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+
+        Assert.Null(await ReadStatusAsync(listener, TimeSpan.FromMilliseconds(50)));
+    }
+
+    private static async Task<JsonElement?> ReadStatusAsync(TcpListener listener, TimeSpan timeout)
+    {
+        using var http = new HttpClient { Timeout = Timeout.InfiniteTimeSpan };
+        var member = new Uri($"http://{listener.LocalEndpoint}");
+        return await ClusterClient.ReadStatusAsync(http, member, timeout, TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>Reads each request, sends part of a response, and closes the connection. HttpClient retries an empty response.</summary>
+    private static async Task ServeAsync(TcpListener listener, byte[] answer, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            using var client = await listener.AcceptTcpClientAsync(cancellationToken);
+            var stream = client.GetStream();
+            await stream.ReadAtLeastAsync(new byte[1_024], 1, cancellationToken: cancellationToken);
+            await stream.WriteAsync(answer, cancellationToken);
+        }
     }
 }
