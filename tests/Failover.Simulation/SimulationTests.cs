@@ -173,6 +173,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
             mark => Assert.True(coverage[mark] >= seeds / 2, $"{mark}: {coverage[mark]} times"));
     }
 
+    /// <summary>With this seed, an operator rejects the request that follows a handover, and then every candidate leaves.</summary>
+    [Fact]
+    public void A_key_with_a_rejected_request_outlasts_its_candidates() => Assert.Null(GroupRun.Run(1_062_263_704, new Coverage()));
+
     [Fact]
     public void Keys_without_a_running_candidate_are_retired_unless_they_await_an_operator() =>
         Assert.All(Enumerable.Range(1, 3), seed => Assert.Null(OrphanRun.Run((ulong)seed)));

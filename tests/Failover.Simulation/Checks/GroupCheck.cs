@@ -4,7 +4,7 @@ namespace Failover.Simulation.Checks;
 
 /// <summary>
 /// An election of a group disappears if and only if its last running candidate left deliberately or a complete list lacks it, it has no
-/// leader, and neither an operator's setting nor a request after a failure keeps it. A process leads only what it has joined.
+/// leader, and no operator's setting, rejection or request after a failure keeps it. A process leads only what it has joined.
 /// <see cref="TermsRiseCheck"/> covers the terms of a key that returns.
 /// </summary>
 internal sealed class GroupCheck(World world) : Check(world, "groups")
@@ -36,6 +36,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
             {
                 var election = StateAfter(coordinator, commands.Take(position)).Elections[name];
                 Require(!HasRequestAfterFailure(election), $"{name} is retired, although a request followed the failure of its leader");
+                Require(!HasRejection(election), $"{name} is retired, although an operator rejected its request");
             }
         }
     }
@@ -87,7 +88,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         var state = World.Processes.MaxBy(process => process.State.Index)!.State;
         foreach (var (name, ledger) in _elections)
         {
-            var awaitsOperator = HasRequestAfterFailure(state.Elections[name]);
+            var awaitsOperator = HasRequestAfterFailure(state.Elections[name]) || HasRejection(state.Elections[name]);
             if (ledger.IsAbandoned && awaitsOperator)
             {
                 World.Coverage.Mark("kept for an operator");
@@ -128,6 +129,8 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
 
     private static bool HasRequestAfterFailure(ElectionState election) =>
         election is { Request: not null, Cause: not (VacancyCause.FirstElection or VacancyCause.HandedOver or VacancyCause.Goodbye) };
+
+    private static bool HasRejection(ElectionState election) => !election.PassedOver.IsEmpty;
 
     private static ClusterState StateAfter(MemberProcess coordinator, IEnumerable<Command> commands)
     {
