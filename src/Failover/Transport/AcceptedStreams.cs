@@ -64,7 +64,8 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
         };
         var endPoint = FindEndPoint(request, connection);
         var voterSetHash = request.JoinedPort is null ? request.VoterSetHash : 0;
-        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, endPoint, voterSetHash).ConfigureAwait(false);
+        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, isAccepted: true, endPoint, voterSetHash)
+            .ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
         {
             await channel.DisposeAsync().ConfigureAwait(false);

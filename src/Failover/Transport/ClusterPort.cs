@@ -251,7 +251,7 @@ internal sealed class ClusterPort : IClusterPort
         {
             connected?.Invoke();
             var response = await _connector.HandshakeAsync(connection, kind, member, cancellationToken).ConfigureAwait(false);
-            return await _sessions.CreateAsync(connection, response.Identity, kind).ConfigureAwait(false);
+            return await _sessions.CreateAsync(connection, response.Identity, kind, isAccepted: false).ConfigureAwait(false);
         }
         catch
         {

@@ -19,6 +19,6 @@ internal interface IRaftPort
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
     Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 
-    /// <summary>Whether any Raft or session channel is read on the thread pool, because no reader thread was available.</summary>
+    /// <summary>Whether any session channel or outbound Raft channel is read on the thread pool.</summary>
     bool LacksReaderThreads => false;
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net;
 using Failover.Transport;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Transport;
 
@@ -97,6 +98,25 @@ public sealed class ReaderThreadTests : IAsyncLifetime
         await Eventually.TrueAsync(() => _server.Readers.Count < ReaderThreads.MaxShared);
         await IsReadOnThreadPoolAsync(session.Outbound, session.Accepted);
         await Eventually.TrueAsync(() => !session.Accepted.LacksReaderThread);
+    }
+
+    [Theory]
+    [InlineData(nameof(StreamKind.Session), true, true)]
+    [InlineData(nameof(StreamKind.Raft), false, true)]
+    [InlineData(nameof(StreamKind.Raft), true, false)]
+    [InlineData(nameof(StreamKind.State), true, false)]
+    public async Task A_channel_on_the_pool_counts_only_if_renewals_need_it(string kind, bool isAccepted, bool counts)
+    {
+        var voters = new Dictionary<string, EndPoint> { ["a"] = _listener.EndPoint };
+        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Voters = new(new(voters)) };
+        var table = new SessionTable(options, TimeProvider.System, NullLogger.Instance);
+        var (outbound, accepted) = await ConnectAsync(ReaderPriority.None);
+        var connection = isAccepted ? accepted : outbound;
+        await Eventually.TrueAsync(() => connection.LacksReaderThread);
+
+        await using var channel = await table.CreateAsync(connection, new("b", Guid.NewGuid()), Enum.Parse<StreamKind>(kind), isAccepted);
+
+        Assert.Equal(counts, table.LacksReaderThreads);
     }
 
     [Fact]

@@ -45,6 +45,9 @@ internal sealed class FrameChannel : IFrameChannel
 
     public long VoterSetHash { get; init; }
 
+    /// <summary>Whether a coordinator must read this channel to confirm renewals.</summary>
+    public bool CarriesLeases { get; init; }
+
     /// <inheritdoc cref="Connection.LacksReaderThread" />
     public bool LacksReaderThread => _connection.LacksReaderThread;
 

@@ -28,7 +28,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
         {
             lock (_lock)
             {
-                return _open.Any(open => open is { Value: not StreamKind.State, Key: FrameChannel { LacksReaderThread: true } });
+                return _open.Keys.Any(channel => channel is FrameChannel { CarriesLeases: true, LacksReaderThread: true });
             }
         }
     }
@@ -36,12 +36,16 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
     /// <summary>Creates and tracks a channel over a connection that has completed its handshake.</summary>
     /// <exception cref="IOException">The port is closed. The connection has been closed as well.</exception>
     public async ValueTask<IFrameChannel> CreateAsync(
-        Connection connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long voterSetHash = 0)
+        Connection connection, PeerIdentity remote, StreamKind kind, bool isAccepted, string? endPoint = null, long voterSetHash = 0)
     {
         var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget)
         {
             EndPoint = endPoint,
             VoterSetHash = voterSetHash,
+
+            // A coordinator reads the responses to its heartbeats on the Raft channels that it has opened. An accepted one may be silent
+            // for seconds, and a read that is pending on the thread pool stays there until a message arrives.
+            CarriesLeases = kind == StreamKind.Session || (kind == StreamKind.Raft && !isAccepted),
         };
         await TrackAsync(channel, kind).ConfigureAwait(false);
         return channel;
