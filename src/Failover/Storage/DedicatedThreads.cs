@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Failover.Storage;
 
 /// <summary>
-/// Runs code that may block outside the thread pool, which lease renewals need. One thread serves all work that returns
+/// Runs code that may block outside the thread pool, which log entries and connections need. One thread serves all work that returns
 /// promptly. Work that blocks keeps its thread, and delays other work by only a few milliseconds. Thread-safe.
 /// </summary>
 /// <remarks>Awaiting an instance moves the rest of the method to one of its threads, up to the next incomplete await.</remarks>
