@@ -201,6 +201,11 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
         }
 
         _votedFor[(step.Member, step.RaftTerm)] = step["Candidate"];
+        if (CampaignsAfter(step.Member, step.RaftTerm))
+        {
+            return;
+        }
+
         Update(step.Member, node => node with { PendingTerm = null, Note = $"Votes for {step["Candidate"]}" });
         if (own?.Votes is { IsOwnPending: true } votes && votes.RaftTerm <= step.RaftTerm)
         {
@@ -218,6 +223,13 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
         var (voter, isGranted, votes) = (step["Voter"], step["Result"] == "Granted", campaign.Votes!);
         _latest = campaign;
         campaign.Votes = isGranted ? votes with { Granted = [.. votes.Granted, voter] } : votes with { Denied = [.. votes.Denied, voter] };
+        var message = Answer(voter, votes, isGranted ? "yes" : "no");
+        if (CampaignsAfter(voter, step.RaftTerm))
+        {
+            Add(ReplayText.Answer(step, isRival: false), step with { Member = voter }, message);
+            return;
+        }
+
         var isRival = _nodes[voter].Role == "candidate";
         if (isGranted && !step.IsPreVote)
         {
@@ -228,8 +240,11 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
             Update(voter, node => node with { Note = $"{(isGranted ? "Would vote for" : "Rejects")} {step.Member}" });
         }
 
-        Add(ReplayText.Answer(step, isRival), step with { Member = voter }, Answer(voter, votes, isGranted ? "yes" : "no"));
+        Add(ReplayText.Answer(step, isRival), step with { Member = voter }, message);
     }
+
+    /// <summary>Whether a member asks for votes in a later Raft term. Its vote in the earlier one does not end that campaign.</summary>
+    private bool CampaignsAfter(string member, long raftTerm) => _nodes[member].PendingTerm > raftTerm;
 
     private void OnResult(MemberEvent step, Campaign campaign)
     {

@@ -46,7 +46,13 @@ public sealed class RecordedElectionTests
             await File.WriteAllLinesAsync(Path.Combine(directory, FileName), lines, TestContext.Current.CancellationToken);
         }
 
-        Assert.All(elections, Check);
+        foreach (var events in elections)
+        {
+            if (Record.Exception(() => Check(events)) is { } failure)
+            {
+                Assert.Fail($"{failure}\nTo reproduce, add this line to {FileName}:\n{JsonSerializer.Serialize(events)}");
+            }
+        }
     }
 
     private static Replay? Build(MemberEvent[] events) => ReplayBuilder.Build(Members, events, leaders: [], from: 0, long.MaxValue);

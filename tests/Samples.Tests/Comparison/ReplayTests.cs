@@ -118,6 +118,42 @@ public sealed class ReplayTests
         Assert.Single(replay.Frames, frame => frame.Text.Contains("nobody else can win", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_vote_in_an_earlier_term_does_not_end_a_campaign(bool votesBeforeItsCampaign)
+    {
+        Fault("n1", "frozen");
+        Log("n3", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout");
+        Log("n3", RaftStep.RoundBegan, "Round=Vote");
+        if (votesBeforeItsCampaign)
+        {
+            VoteInEarlierTerm();
+        }
+
+        Log("n2", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout RaftTerm=5");
+        Log("n2", RaftStep.RoundBegan, "Round=Vote RaftTerm=5");
+        if (!votesBeforeItsCampaign)
+        {
+            VoteInEarlierTerm();
+        }
+
+        Log("n3", RaftStep.Answered, "Round=Vote Voter=n2 Result=Granted");
+        Log("n3", RaftStep.Voted, "Round=Vote Candidate=n2 Result=Granted VoterTerm=5 RaftTerm=5");
+        Log("n2", RaftStep.Answered, "Round=Vote Voter=n3 Result=Granted RaftTerm=5");
+        Log("n2", RaftStep.RoundEnded, "Round=Vote Outcome=Won RaftTerm=5");
+        Log("n2", RaftStep.Elected, "RaftTerm=5");
+        Log("n3", RaftStep.HeartbeatReceived, "Coordinator=n2 RaftTerm=5");
+
+        var replay = Build()!;
+
+        ReplayRules.Check(replay, _history.Events);
+        var candidate = replay.Frames.Single(frame => frame.Title == "n3 votes for n2").Nodes[1];
+        Assert.Equal(("candidate", 5), (candidate.Role, candidate.PendingTerm));
+
+        void VoteInEarlierTerm() => Log("n2", RaftStep.Voted, "Round=Vote Candidate=n3 Result=Granted VoterTerm=4");
+    }
+
     [Fact]
     public void Timers_logs_and_terms_are_those_that_each_member_recorded()
     {
