@@ -51,8 +51,10 @@ public sealed class OneLeaderTests
                 leader = await cluster.WaitForLeaderAsync(Election, leader.Election(Election).Current.Term - 1);
             }
 
-            // Members that lead nothing become the coordinator in name order.
             var held = leader.Election(Election).Leadership!;
+            await cluster.WaitUntilAsync(() => work.HaveBegunIn(held.Term), () => "the leader's service does not run");
+
+            // Members that lead nothing become the coordinator in name order.
             var others = cluster.Names.Where(name => name != coordinator && name != leader.Name).ToArray();
             foreach (var other in forAllMembers ? others : others[..1])
             {
@@ -98,8 +100,10 @@ public sealed class OneLeaderTests
             }
 
             await cluster.WaitUntilAsync(() => cluster["n3"].Election(Election).IsLeader, () => "n3 does not lead");
+            var term = cluster["n3"].Election(Election).Leadership!.Term;
+            await cluster.WaitUntilAsync(() => work.HaveBegunIn(term), () => "the leader's service does not run");
             cluster.Network.BlackHole("n3");
-            await cluster.WaitForLeaderAsync(Election, cluster["n3"].Election(Election).Current.Term);
+            await cluster.WaitForLeaderAsync(Election, term);
         }
 
         work.AssertOneLeader();

@@ -30,6 +30,9 @@ public sealed class WorkIntervals
     /// <summary>Whether any leader has acted yet.</summary>
     public bool HaveBegun => !_work.IsEmpty;
 
+    /// <summary>Whether the leader of a term has acted yet.</summary>
+    public bool HaveBegunIn(long term) => _work.Any(act => act.Term == term);
+
     /// <summary>
     /// Records that a leadership was held. The timestamp is taken before the check, so the leadership was held at that time.
     /// </summary>
