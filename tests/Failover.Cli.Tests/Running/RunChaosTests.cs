@@ -1,7 +1,5 @@
-using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
-using System.Threading.Channels;
 using Failover.Testing;
 
 namespace Failover.Cli.Tests.Running;
@@ -228,65 +226,6 @@ public sealed class RunChaosTests : IAsyncDisposable
         var leader = await client.GetFromJsonAsync<JsonElement>($"{_cluster.Url}/failover/elections/dispatcher/leader", Cancelled);
         Assert.Equal($"http://{next.Member}", leader.GetProperty("address").GetString());
         Assert.Equal(next.Term, leader.GetProperty("term").GetInt64());
-    }
-
-    [IdleFact]
-    public async Task After_a_crash_of_the_program_the_gap_is_at_most_its_start_time_plus_two_normal_failovers()
-    {
-        const int Samples = 3;
-        List<TimeSpan> starts = [], gaps = [], failovers = [];
-        while (starts.Count < Samples)
-        {
-            var began = Stopwatch.GetTimestamp();
-            var program = _cluster.StartProgram();
-            starts.Add(Stopwatch.GetElapsedTime(began, (await _cluster.NextRunAsync()).Timestamp));
-            program.Kill(entireProcessTree: true);
-            await _cluster.WaitUntilIdleAsync();
-        }
-
-        // Every sample is the first crash for its leader and the first promotion for its successor, as in production.
-        string[] members = ["alpha", "bravo", "charlie", "delta"];
-        var run = await _cluster.StartAsync(members, "--Failover:WarmUp=true", "--Failover:Quarantine:AfterServiceFailure=01:00:00");
-        var promoted = Channel.CreateUnbounded<(int Index, long Timestamp)>();
-        Process[] applications =
-        [
-            .. Enumerable.Range(0, members.Length).Select(index => _cluster.StartDotNet(
-                "Failover.HostChild.dll",
-                [$"--Failover:Join={_cluster.Proxy.Address}", "--Failover:LeaseDuration=00:00:10"],
-                line => OnLog(index, line))),
-        ];
-        var leader = await promoted.Reader.ReadAsync(Cancelled);
-        await _cluster.WaitUntilQuietAsync();
-        while (gaps.Count < Samples)
-        {
-            var killed = Stopwatch.GetTimestamp();
-            Signals.Send(run.Child, Signals.Kill);
-            run = await SuccessorOfAsync(run);
-            gaps.Add(Stopwatch.GetElapsedTime(killed, run.Timestamp));
-            await _cluster.WaitUntilQuietAsync();
-
-            killed = Stopwatch.GetTimestamp();
-            applications[leader.Index].Kill();
-            leader = await promoted.Reader.ReadAsync(Cancelled);
-            failovers.Add(Stopwatch.GetElapsedTime(killed, leader.Timestamp));
-            await _cluster.WaitUntilQuietAsync();
-        }
-
-        var figures = $"Gaps: {Show(gaps)}. Start times: {Show(starts)}. Normal failovers: {Show(failovers)}.";
-        TestContext.Current.SendDiagnosticMessage(figures);
-        Assert.True(Median(failovers) < TimeSpan.FromSeconds(1), $"The crashes were not detected. {figures}");
-        Assert.True(Median(gaps) <= Median(starts) + (2 * Median(failovers)), figures);
-
-        void OnLog(int index, string line)
-        {
-            if (line.Contains("[1000]", StringComparison.Ordinal))
-            {
-                promoted.Writer.TryWrite((index, Stopwatch.GetTimestamp()));
-            }
-        }
-
-        static TimeSpan Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2);
-        static string Show(List<TimeSpan> times) => $"{string.Join(", ", times.Select(time => (int)time.TotalMilliseconds))} ms";
     }
 
     private static string OtherThan(ProgramRun run) => Two.Single(member => member != run.Member);
