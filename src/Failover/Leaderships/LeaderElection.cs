@@ -212,8 +212,9 @@ internal sealed class LeaderElection(
                 leadership.RequestStop();
             }
 
-            leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner => runner.Run(leadership)));
+            // Publish first, because a service starts on another thread and reads the election without the lock.
             Volatile.Write(ref _leadership, leadership);
+            leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner => runner.Run(leadership)));
             Notify(LeadershipEvent.Elected(leadership));
             Interlocked.Exchange(ref _began, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
             leadership.FollowLease(reason => EndFromOutside(leadership, reason));
