@@ -15,23 +15,38 @@ internal sealed class RecordedStates(IEnumerable<MemberEvent> events, long oldTe
     private readonly ILookup<string, MemberEvent> _states = events.Where(step => step.Step == RaftStep.State).ToLookup(step => step.Member);
 
     /// <summary>Returns the member with its timer and log. A failed member records nothing, and a coordinator has no timer.</summary>
-    public Node Complete(Node node, long at)
+    public Node Complete(Node node, MemberEvent step)
     {
         if (node.Fault is not null)
         {
             return node;
         }
 
-        var previous = _states[node.Name].LastOrDefault(state => state.At <= at);
-        var next = _states[node.Name].FirstOrDefault(state => state.At > at);
+        var previous = _states[node.Name].LastOrDefault(state => state.At <= step.At);
+        var next = _states[node.Name].FirstOrDefault(state => state.At > step.At);
 
         // Only a coordinator appends entries, so a later record also holds for this moment unless it has a successor's entry.
         var log = previous ?? (next?.Number("LastTerm") <= oldTerm ? next : null);
+        var timer = ExpiredTimer(node.Name, step) ?? TimerAt(step.At, previous, next);
         return node with
         {
-            Timer = node.Role == "coordinator" ? null : TimerAt(at, previous, next),
+            Timer = node.Role == "coordinator" ? null : timer,
             Log = log is null ? null : new LastEntry(log.Number("LastIndex"), log.Number("LastTerm")),
         };
+    }
+
+    /// <summary>
+    /// Returns the timer whose expiry began the member's first campaign in this step, or null. The recorded states may show the next
+    /// timer, because a vote or a heartbeat can reset it before the campaign is logged.
+    /// </summary>
+    private static ElectionTimer? ExpiredTimer(string member, MemberEvent step)
+    {
+        if (step.Member != member || step.Step != RaftStep.CampaignBegan || step["Trigger"] != "Timeout" || step.Number("Attempt") > 1)
+        {
+            return null;
+        }
+
+        return new ElectionTimer(RemainingMs: 0, step.Number("DelayMs"));
     }
 
     /// <summary>Heartbeats reset a timer without a record, so the next record decides if its timer was already running.</summary>

@@ -283,7 +283,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
             Milliseconds = step.At < failedAt ? null : (step.At - failedAt) / 1e6,
             Round = _latest?.Round ?? 0,
             Actor = step.Member,
-            Nodes = [.. _nodes.Values.Select(node => states.Complete(node, step.At))],
+            Nodes = [.. _nodes.Values.Select(node => states.Complete(node, step))],
             Messages = messages,
             Votes = _latest?.Votes,
             Leader = leader is null || leader.Ended <= step.At ? null : leader.Instance.Member,

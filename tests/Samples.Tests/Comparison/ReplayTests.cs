@@ -177,6 +177,21 @@ public sealed class ReplayTests
     }
 
     [Fact]
+    public void An_expired_timer_is_shown_although_it_was_reset_before_the_campaign_was_logged()
+    {
+        Fault("n1", "frozen");
+        Log("n2", RaftStep.State, "RaftTerm=3 LastIndex=12 LastTerm=3 RemainingMs=434 TimeoutMs=434");
+        Log("n2", RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout DelayMs=496");
+        Win("n2", "n3");
+
+        var frames = Build()!.Frames;
+
+        Assert.Equal("The timer of n2 expires", frames[2].Title);
+        Assert.Equal(new(0, 496), frames[2].Nodes[1].Timer);
+        Assert.Equal(new(432, 434), frames[3].Nodes[1].Timer);
+    }
+
+    [Fact]
     public void Repeated_rounds_without_a_majority_become_one_frame()
     {
         Fault("n1", "down");
