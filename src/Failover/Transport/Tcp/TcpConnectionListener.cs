@@ -24,10 +24,9 @@ internal sealed class TcpConnectionListener(Socket socket, ReaderThreads readers
             {
                 return null;
             }
-            catch (SocketException exception) when (exception.SocketErrorCode
-                is SocketError.ConnectionReset or SocketError.ConnectionAborted)
+            catch (SocketException exception) when (AffectsOneConnection(exception.SocketErrorCode))
             {
-                continue; // The peer disconnected before the accept; the listener is still healthy.
+                continue;
             }
 
             if (TryTake(accepted) is { } connection)
@@ -43,6 +42,19 @@ internal sealed class TcpConnectionListener(Socket socket, ReaderThreads readers
         socket.Dispose();
         return ValueTask.CompletedTask;
     }
+
+    /// <summary>Whether an error of an accept means that a connection broke while it waited, and that the listener is healthy.</summary>
+    /// <remarks>Other errors are not retried, because a socket that no longer listens makes the other members confirm a crash.</remarks>
+    private static bool AffectsOneConnection(SocketError error) => error switch
+    {
+        SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.NotConnected => true,
+        SocketError.NetworkReset or SocketError.TimedOut => true,
+        SocketError.NetworkUnreachable or SocketError.HostUnreachable or SocketError.HostDown => true,
+
+        // Linux reports these for the new connection (see accept(2)). Elsewhere they concern the listener, and would repeat forever.
+        SocketError.NetworkDown or SocketError.ProtocolOption or SocketError.OperationNotSupported => OperatingSystem.IsLinux(),
+        _ => false,
+    };
 
     /// <summary>Returns null if the connection has already closed.</summary>
     private SocketConnection? TryTake(Socket accepted)
