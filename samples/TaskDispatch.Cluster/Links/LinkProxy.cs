@@ -81,15 +81,21 @@ public sealed class LinkProxy : IDisposable
 
     private async Task AcceptAsync(Socket listener)
     {
-        try
+        while (true)
         {
-            while (true)
+            try
             {
                 _ = ServeAsync(new ProxiedConnection(await listener.AcceptAsync(), _member, _target, _links), listener);
             }
-        }
-        catch (Exception closed) when (closed is SocketException or ObjectDisposedException)
-        {
+            catch (SocketException error) when (error.SocketErrorCode
+                is SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.NotConnected)
+            {
+                // The peer disconnected before the accept, for example because it was killed. The listener is still healthy.
+            }
+            catch (Exception closed) when (closed is SocketException or ObjectDisposedException)
+            {
+                return;
+            }
         }
     }
 
