@@ -14,6 +14,7 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
     private readonly Dictionary<string, ReservedPort> _ports = new() { ["n1"] = new(), ["n2"] = new(), ["n3"] = new() };
     private readonly Dictionary<string, MemberProcess> _members = [];
     private readonly ConcurrentQueue<Sighting> _sightings = [];
+    private readonly ConcurrentQueue<string> _otherLines = [];
 
     /// <summary>The tenants that each member led at its latest report.</summary>
     private readonly ConcurrentDictionary<string, string[]> _holds = [];
@@ -33,6 +34,7 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
             _ports[name].Dispose();
         }
 
+        output.WriteLine(string.Join(Environment.NewLine, _otherLines));
         _directory.Dispose();
     }
 
@@ -123,10 +125,11 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
 
     private void Read(string member, string line)
     {
-        // A process that is killed may leave half a line.
         var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (words is not [var what and ("began" or "holds" or "ends"), var at, .. var items, "."])
         {
+            // This is an error that the member logged, or half a line that it left when it was killed.
+            _otherLines.Enqueue($"{member}: {line}");
             return;
         }
 
