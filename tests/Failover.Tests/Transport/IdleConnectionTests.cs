@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
@@ -44,14 +43,22 @@ public sealed class IdleConnectionTests
     [Fact]
     public async Task The_idle_connection_is_replaced_before_a_firewall_drops_it_without_signalling_a_crash()
     {
-        var clock = new FakeTimeProvider();
+        var clock = new SteppedClock();
         await using var cluster = new PortCluster(timeProvider: clock);
         var (a, b) = (await cluster.StartAsync("a"), await cluster.StartAsync("b"));
         var hasEnded = false;
         using var watching = new CancellationTokenSource();
         var holding = a.WatchAsync(b.Options.Identity, cluster.Addresses["b"].ToString()!, () => hasEnded = true, watching.Token);
 
-        await clock.DoneAsync(Eventually.TrueAsync(() => cluster.Log.Entries.Count(entry => entry.Id == Watched) == 3), TimeSpan.FromMilliseconds(500));
+        await clock.PassAsync(TimeSpan.FromMilliseconds(100));
+        await clock.PassAsync(TimeSpan.FromMilliseconds(500));
+        for (var replacement = 0; replacement < 2; replacement++)
+        {
+            await clock.PassAsync(TimeSpan.FromMinutes(1));
+            await clock.PassAsync(TimeSpan.FromMilliseconds(500));
+        }
+
+        await Eventually.TrueAsync(() => cluster.Log.Entries.Count(entry => entry.Id == Watched) == 3);
         await Eventually.TrueAsync(() => b.OpenConnections == 1, () => $"{b.OpenConnections} connections");
         await watching.CancelAsync();
         await holding.SoonAsync();
