@@ -55,7 +55,7 @@ public sealed class LimitTests
     public async Task Two_thousand_idle_connections_are_closed_while_members_keep_communicating()
     {
         await using var cluster = new PortCluster();
-        var a = await cluster.StartAsync("a");
+        var a = await cluster.StartAsync("a", options => options with { HandshakeTimeout = TimeSpan.FromSeconds(2) });
         var b = await cluster.StartAsync("b");
         var (outbound, accepted) = await b.OpenSessionAsync("a", a);
 

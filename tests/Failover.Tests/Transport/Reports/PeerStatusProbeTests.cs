@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport.Reports;
 
@@ -57,19 +58,37 @@ public sealed class PeerStatusProbeTests
     }
 
     [Fact]
-    public async Task A_peer_that_responds_as_another_member_or_not_at_all_is_reported()
+    public async Task A_peer_of_another_cluster_is_reported()
     {
         await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b", options => options with { ClusterId = "other" });
+
+        var b = Assert.Single(await a.StatusProbe.ProbeAllAsync(Cancellation), finding => finding.Member == "b");
+
+        Assert.False(b.Responds);
+        Assert.Contains("it belongs to a cluster other than 'test'", b.Description, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_peer_that_accepts_the_connection_and_never_responds_is_reported()
+    {
+        var clock = new FakeTimeProvider();
+        await using var cluster = new PortCluster(timeProvider: clock);
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
-        var a = await cluster.StartAsync("a", options => options with { HandshakeTimeout = TimeSpan.FromSeconds(1) });
-        await cluster.StartAsync("b", options => options with { ClusterId = "other" });
-        cluster.Move("c", silent.LocalEndpoint);
+        var a = await cluster.StartAsync("a");
+        cluster.Move("b", silent.LocalEndpoint);
 
-        var findings = await a.StatusProbe.ProbeAllAsync(Cancellation);
+        var findings = a.StatusProbe.ProbeAllAsync(Cancellation);
 
-        Assert.All(findings, finding => Assert.False(finding.Responds));
-        Assert.Contains("it belongs to a cluster other than 'test'", findings[0].Description, StringComparison.Ordinal);
-        Assert.Contains("the connection was accepted, but the handshake timed out", findings[1].Description, StringComparison.Ordinal);
+        // The first byte of the handshake shows that the probe knows it is connected.
+        using var accepted = await silent.AcceptSocketAsync(Cancellation);
+        Assert.Equal(1, await accepted.ReceiveAsync(new byte[1], Cancellation));
+        clock.Advance(a.Options.HandshakeTimeout);
+
+        var b = Assert.Single(await findings, finding => finding.Member == "b");
+        Assert.False(b.Responds);
+        Assert.Contains("the connection was accepted, but the handshake timed out", b.Description, StringComparison.Ordinal);
     }
 }

@@ -75,6 +75,12 @@ internal sealed class PortCluster : IAsyncDisposable
     public ClusterPort Create(string member, Func<ClusterPortOptions, ClusterPortOptions>? change = null)
     {
         var options = OptionsOf(member);
+        if (_timeProvider == TimeProvider.System)
+        {
+            // A busy machine can stall a handshake for seconds. A test that needs this timeout sets it, or uses a fake clock.
+            options = options with { HandshakeTimeout = Eventually.Limit };
+        }
+
         IClusterNetwork network = _memory?.For(member) ?? new TcpClusterNetwork(TimeProvider.System);
         var port = new ClusterPort(change?.Invoke(options) ?? options, network, Epochs[member], _timeProvider, Log)
         {
