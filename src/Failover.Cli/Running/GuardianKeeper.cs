@@ -44,9 +44,9 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
     }
 
     /// <summary>Sends a signal to the program. A standby ignores it.</summary>
-    public void Forward(int signal)
+    public async Task ForwardAsync(int signal)
     {
-        if (_current?.Forward(signal) == true)
+        if (_current is { } guardian && await guardian.ForwardAsync(signal))
         {
             logger.SignalForwarded(signal);
         }

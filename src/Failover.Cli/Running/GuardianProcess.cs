@@ -33,6 +33,9 @@ internal sealed class GuardianProcess : IDisposable
     private long _term;
     private long _silentTicks;
 
+    /// <summary>Completes when the process id of the latest run is known, or that run has ended without one.</summary>
+    private volatile TaskCompletionSource _startSettled = new();
+
     /// <summary>Held while deadlines are computed and sent, so that older ones never overtake newer ones.</summary>
     private readonly Lock _sendGate = new();
 
@@ -95,6 +98,7 @@ internal sealed class GuardianProcess : IDisposable
         {
             _run++;
             _term = term;
+            _startSettled = new();
             _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
             _findDeadlines = findDeadlines;
         }
@@ -109,6 +113,8 @@ internal sealed class GuardianProcess : IDisposable
             {
                 _findDeadlines = null;
             }
+
+            _startSettled.TrySetResult();
         }
 
         return exit.Task.IsCompleted ? await exit.Task : await KillAsync();
@@ -133,7 +139,12 @@ internal sealed class GuardianProcess : IDisposable
     }
 
     /// <summary>Sends a signal to the program. Returns false if it is not running.</summary>
-    public bool Forward(int signal) => _term != GuardianRequest.TrialTerm && _group!.Forward(signal);
+    public async Task<bool> ForwardAsync(int signal)
+    {
+        // The program can already be running before the guardian's response with its process id has been read.
+        await _startSettled.Task;
+        return _term != GuardianRequest.TrialTerm && _group!.Forward(signal);
+    }
 
     /// <summary>Closes the guardian's input, which makes it kill any remaining processes and exit.</summary>
     public void Dispose() => _process.StandardInput.BaseStream.Dispose();
@@ -211,6 +222,7 @@ internal sealed class GuardianProcess : IDisposable
                 case [Guardian.Started, var id] when _term != GuardianRequest.TrialTerm:
                     _group!.Track(int.Parse(id, CultureInfo.InvariantCulture));
                     _logger.ProgramStarted(_options.Election, _options.Command[0], id, _term);
+                    _startSettled.TrySetResult();
                     break;
                 case [Guardian.Limited, var first, var rest]:
                     _logger.EnvironmentLimited($"{first} {rest}");

@@ -15,7 +15,7 @@ internal sealed class SignalHandlers(IHostApplicationLifetime lifetime, Guardian
             signal.Cancel = true;
             lifetime.StopApplication();
         }),
-        .. UnixSignals.HandleForwarded(guardians.Forward),
+        .. UnixSignals.HandleForwarded(signal => _ = guardians.ForwardAsync(signal)),
     ];
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

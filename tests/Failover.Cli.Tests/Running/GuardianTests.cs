@@ -82,6 +82,30 @@ public sealed class GuardianTests
         Assert.Equal(callsDuringRun, calls);
     }
 
+    [Fact]
+    public async Task A_signal_waits_for_the_process_id_of_a_starting_program_and_is_ignored_between_runs()
+    {
+        Requires.Unix("signals");
+        using var log = new LogRecorder();
+        using var guardian = await StartAsync(log);
+        Assert.False(await guardian.ForwardAsync(Signals.Kill).SoonAsync());
+        Task<bool>? forwarded = null;
+
+        // The first deadlines are computed before the guardian is told to start the program.
+        var running = guardian.RunAsync(
+            1,
+            _ =>
+            {
+                forwarded ??= guardian.ForwardAsync(Signals.Kill);
+                return Never;
+            },
+            Cancelled);
+
+        Assert.True(await forwarded!.SoonAsync());
+        Assert.Equal(128 + Signals.Kill, (await running.SoonAsync()).Code);
+        Assert.False(await guardian.ForwardAsync(Signals.Kill).SoonAsync());
+    }
+
     private static async Task<GuardianProcess> StartAsync(LogRecorder log)
     {
         var options = new RunOptions
