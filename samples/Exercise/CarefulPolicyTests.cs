@@ -1,12 +1,13 @@
 using Failover;
 using Failover.Operations;
+using Failover.Sessions;
 using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace Exercise;
 
-/// <summary>Each test runs three members with your policy, and injects a fault.</summary>
+/// <summary>Most tests run three members with your policy, and inject a fault. The others call the policy directly.</summary>
 public sealed class CarefulPolicyTests : IAsyncDisposable
 {
     private const string Election = "orders";
@@ -24,7 +25,7 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         3,
         failover =>
         {
-            AddPolicy(failover, Policy);
+            failover.AddPromotionPolicy<PolicyUnderTest>(Policy).Services.AddSingleton(CreatePolicy);
             failover.AddElection(Election, election => election.Promotion.Policy = Policy);
 
             var watch = new CrashWatch();
@@ -33,9 +34,8 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         },
         options => options.LeaseDuration = _lease);
 
-    /// <summary>Registers the policy to test under a name.</summary>
-    internal Action<IFailoverBuilder, string> AddPolicy { get; init; } =
-        (failover, name) => failover.AddPromotionPolicy<CarefulPolicy>(name);
+    /// <summary>Creates the policy to test. As in production, each process of a member has its own instance.</summary>
+    internal Func<IPromotionPolicy> CreatePolicy { get; init; } = () => new CarefulPolicy();
 
     [Fact]
     public async Task Rule_1_The_first_leader_needs_no_approval()
@@ -53,6 +53,17 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         await _cluster.StopAsync(leader);
 
         await ExpectPromotionAsync();
+    }
+
+    [Fact]
+    public async Task Rule_2_A_leader_that_shuts_down_is_replaced_even_after_two_crashes()
+    {
+        foreach (var cause in new[] { VacancyCause.HandedOver, VacancyCause.Goodbye })
+        {
+            var verdict = await DecideAsync(cause, VacancyCause.FirstElection, VacancyCause.CrashConfirmed, VacancyCause.CrashConfirmed);
+
+            Assert.True(verdict.Kind == PromotionVerdictKind.Promote, $"Expected a promotion after {cause}, which is a shutdown.");
+        }
     }
 
     [Fact]
@@ -84,6 +95,22 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Rule_4_The_count_of_crashes_survives_a_change_of_coordinator()
+    {
+        var leader = await ReplaceTwiceAsync(await StartAsync(), CrashAsync);
+        foreach (var name in _cluster.Names.Where(name => name != leader))
+        {
+            await _cluster.StopAsync(name);
+            await _cluster.StartAsync(name);
+            await _cluster.WaitForCandidatesAsync(Election);
+        }
+
+        await CrashAsync(leader);
+
+        await ExpectRequestAsync("this was the third crash, although the coordinator that saw the first two has restarted");
+    }
+
+    [Fact]
     public async Task Rule_5_A_leader_that_may_be_alive_is_not_replaced_without_approval()
     {
         // This test waits for the lease to expire.
@@ -102,7 +129,29 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         await ExpectRequestAsync("the old leader resigned, which is neither a shutdown nor a crash");
     }
 
+    [Fact]
+    public async Task Rule_5_Every_other_cause_needs_approval()
+    {
+        VacancyCause[] automatic = [VacancyCause.FirstElection, VacancyCause.HandedOver, VacancyCause.Goodbye, VacancyCause.CrashConfirmed];
+        foreach (var cause in Enum.GetValues<VacancyCause>().Except(automatic))
+        {
+            var verdict = await DecideAsync(cause, VacancyCause.FirstElection);
+
+            Assert.True(verdict.Kind == PromotionVerdictKind.RequireApproval, $"Expected a request for approval after {cause}.");
+        }
+    }
+
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+
+    /// <summary>Calls a new instance of the policy for a vacancy that follows vacancies with the earlier causes.</summary>
+    private ValueTask<PromotionVerdict> DecideAsync(VacancyCause cause, params VacancyCause[] earlier)
+    {
+        var leader = new SessionId("n1", 1);
+        TermRecord[] history = [.. earlier.Select((filled, index) => new TermRecord(index + 1, leader, filled, DateTimeOffset.UnixEpoch))];
+        var evidence = new Evidence { Cause = cause, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 };
+        var context = new PromotionContext(Election, history.Length, evidence, history);
+        return CreatePolicy().DecideAsync(context, TestContext.Current.CancellationToken);
+    }
 
     /// <summary>Starts the cluster, and returns its leader once every member can be its successor.</summary>
     private async Task<string> StartAsync()
@@ -172,4 +221,12 @@ public sealed class CarefulPolicyTests : IAsyncDisposable
         .SelectMany(member => member.Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections)
         .Select(election => election.Request)
         .FirstOrDefault(request => request is not null);
+
+    private sealed class PolicyUnderTest(Func<IPromotionPolicy> create) : IPromotionPolicy
+    {
+        private readonly IPromotionPolicy _policy = create();
+
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
+            _policy.DecideAsync(context, cancellationToken);
+    }
 }

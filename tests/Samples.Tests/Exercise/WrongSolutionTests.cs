@@ -1,6 +1,5 @@
 using Exercise;
 using Failover;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit.Sdk;
 
 namespace Samples.Tests.Exercise;
@@ -25,14 +24,33 @@ public sealed class WrongSolutionTests
     public Task Always_promoting_fails_at_the_third_crash() =>
         AssertFailsAsync(_ => true, tests => tests.Rule_4_The_third_crash_needs_approval());
 
+    [Fact]
+    public Task Counting_crashes_in_a_field_fails_after_a_change_of_coordinator() => AssertFailsAsync(
+        () =>
+        {
+            var crashes = 0;
+            return new WrongPolicy(context => context.Evidence.Cause != VacancyCause.CrashConfirmed || ++crashes < 3);
+        },
+        tests => tests.Rule_4_The_count_of_crashes_survives_a_change_of_coordinator());
+
+    [Fact]
+    public Task Listing_the_causes_that_need_approval_fails_at_another_cause() => AssertFailsAsync(
+        context => context.Evidence.Cause is not (VacancyCause.LeaseExpired or VacancyCause.Resigned),
+        tests => tests.Rule_5_Every_other_cause_needs_approval());
+
+    [Fact]
+    public Task Applying_the_limit_to_every_cause_fails_at_a_shutdown() => AssertFailsAsync(
+        context => context.History.Count(term => term.Cause == VacancyCause.CrashConfirmed) < 2,
+        tests => tests.Rule_2_A_leader_that_shuts_down_is_replaced_even_after_two_crashes());
+
     private static bool CountsTerms(PromotionContext context) => context.Evidence.Cause != VacancyCause.LeaseExpired && context.Term < 3;
 
-    private static async Task AssertFailsAsync(Predicate<PromotionContext> promotes, Func<CarefulPolicyTests, Task> test)
+    private static Task AssertFailsAsync(Predicate<PromotionContext> promotes, Func<CarefulPolicyTests, Task> test) =>
+        AssertFailsAsync(() => new WrongPolicy(promotes), test);
+
+    private static async Task AssertFailsAsync(Func<IPromotionPolicy> create, Func<CarefulPolicyTests, Task> test)
     {
-        await using var tests = new CarefulPolicyTests
-        {
-            AddPolicy = (failover, name) => failover.AddPromotionPolicy<WrongPolicy>(name).Services.AddSingleton(promotes),
-        };
+        await using var tests = new CarefulPolicyTests { CreatePolicy = create };
 
         await Assert.ThrowsAsync<TrueException>(() => test(tests));
     }
