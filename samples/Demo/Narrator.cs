@@ -40,16 +40,9 @@ internal sealed class Narrator(IAnsiConsole console)
                 case { Kind: RecordKind.LeadershipBegan }:
                     console.MarkupLineInterpolated($"[green]{time} ms[/]  [bold]{line.Member} becomes leader (term {line.Term})[/]");
                     break;
-                case { Kind: RecordKind.LeaderSeen, Leader: null }:
-                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} sees no leader[/]");
-                    break;
-                case { Kind: RecordKind.LeaderSeen }:
-                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} sees leader {line.Leader} (term {line.Term})[/]");
-                    break;
                 case { Kind: RecordKind.Refused }:
-                    var write = $"{line.Member}'s write in term {line.Term}";
-                    console.MarkupLineInterpolated(
-                        $"[yellow]{time} ms[/]  the database rejected {write} (highest term: {line.HighestTerm})");
+                    var write = $"{line.Member}'s late write: term {line.Term} is older than {line.HighestTerm}";
+                    console.MarkupLineInterpolated($"[yellow]{time} ms[/]  [bold]The database rejects {write}[/]");
                     break;
             }
         }
@@ -59,10 +52,10 @@ internal sealed class Narrator(IAnsiConsole console)
     {
         var table = new Table().Border(TableBorder.Simple)
             .AddColumn("Fault")
-            .AddColumn("Leader before")
-            .AddColumn("Leader after")
+            .AddColumn("Before")
+            .AddColumn("After")
             .AddColumn("Term")
-            .AddColumn(new TableColumn("Time without a leader").RightAligned());
+            .AddColumn(new TableColumn("Without a leader").RightAligned());
         foreach (var outcome in outcomes)
         {
             table.AddRow(
@@ -81,25 +74,17 @@ internal sealed class Narrator(IAnsiConsole console)
 
     public void Tasks(TaskVerdict verdict)
     {
-        var table = new Table()
-            .Border(TableBorder.Simple)
-            .AddColumn("Tasks")
-            .AddColumn(new TableColumn("").RightAligned())
-            .AddColumn("Expected");
-        Row(table, "acknowledged", verdict.Acknowledged, "");
-        Row(table, "done", verdict.Done, "all");
-        Row(table, "lost", verdict.Lost, "0");
-        Row(table, "recorded twice", verdict.Counts.RecordedTwice, "0");
-        Row(table, "duplicate results discarded", verdict.Counts.DuplicateAttempts, "");
-        Row(table, "stale writes rejected", verdict.Counts.RefusedWrites, "");
-        console.Write(table);
+        console.WriteLine(
+            $"Tasks: {verdict.Acknowledged} acknowledged, {verdict.Done} done, {verdict.Lost} lost, " +
+            $"{verdict.Counts.RecordedTwice} recorded twice.");
+        console.WriteLine($"Late writes rejected by the fence: {verdict.Counts.RefusedWrites}.");
     }
 
     public void Verdict(IReadOnlyList<string> violations)
     {
         if (violations.Count == 0)
         {
-            console.MarkupLine("[bold green]All checks passed: one leader at a time, increasing terms, no lost or duplicate results.[/]");
+            console.MarkupLine("[bold green]All checks passed: one leader at a time, no lost or duplicate results.[/]");
             return;
         }
 
@@ -108,7 +93,4 @@ internal sealed class Narrator(IAnsiConsole console)
             console.MarkupLineInterpolated($"[bold red]Violation:[/] {violation}");
         }
     }
-
-    private static void Row(Table table, string name, long value, string expected) =>
-        table.AddRow(name, value.ToString(CultureInfo.InvariantCulture), expected);
 }

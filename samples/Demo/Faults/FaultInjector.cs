@@ -12,12 +12,15 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     // On a busy machine, just starting a process can take many seconds.
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
+    /// <summary>A leader without tasks writes nothing, so waiting for a write must not fail or take long.</summary>
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(5);
+
     private readonly MemberFreezer _freezer = new(cluster);
 
     public async Task<FaultOutcome> KillLeaderAsync()
     {
         var leader = await LeaderAsync();
-        var outcome = await ReplaceAsync("leader killed", leader, Signalling(leader, ProcessSignal.Kill), "is killed");
+        var outcome = await ReplaceAsync("leader killed", leader, ProcessSignal.Kill, "is killed");
         await RestartAsync(leader.Member);
         return outcome;
     }
@@ -25,26 +28,35 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     public async Task<FaultOutcome> PauseLeaderAsync()
     {
         var leader = await LeaderAsync();
+        var from = cluster.Records.Lines.Count;
         FaultOutcome outcome;
+        var at = (await _freezer.FreezeBeforeWriteAsync(leader.Member, CancellationToken.None)).AtNanoseconds;
         try
         {
-            outcome = await ReplaceAsync(
-                "leader hung", leader, () => _freezer.FreezeAsync(leader.Member, CancellationToken.None), "hangs");
+            narrator.Begin($"Leader {leader.Member} (term {leader.Term}) hangs just before a write");
+            outcome = await SuccessorAsync("leader hung", leader, from, at);
+
+            // The database learns the new term from the successor's first write.
+            await cluster.Records.WaitForAsync(line => line.Kind == RecordKind.Act && line.Term == outcome.Term, from, WriteTimeout);
         }
         finally
         {
             await _freezer.ResumeAsync(leader.Member);
         }
 
-        narrator.Say($"{leader.Member} resumes and finds that its lease has expired and term {outcome.Term} has started.");
+        narrator.Say($"{leader.Member} resumes, unaware that it has been replaced.");
+        if (await cluster.Records.WaitForAsync(line => line.Kind == RecordKind.Refused, from, WriteTimeout) is { } rejected)
+        {
+            narrator.Tell(at, [rejected]);
+        }
+
         return outcome;
     }
 
     public async Task<FaultOutcome> StopLeaderAsync()
     {
         var leader = await LeaderAsync();
-        var outcome = await ReplaceAsync(
-            "leader stopped gracefully", leader, Signalling(leader, ProcessSignal.Terminate), "is stopped and hands over");
+        var outcome = await ReplaceAsync("leader stopped gracefully", leader, ProcessSignal.Terminate, "is stopped and hands over");
         await RestartAsync(leader.Member);
         return outcome;
     }
@@ -65,7 +77,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         if (await StillLeadsAsync(leader, from))
         {
             narrator.Tell(at, cluster.Records.Lines.Skip(from));
-            narrator.Say($"{leader.Member} is still the leader (term {leader.Term}). Raft elected a new coordinator.");
+            narrator.Say($"Raft elected a new coordinator, and {leader.Member} is still the leader.");
         }
         else
         {
@@ -118,11 +130,11 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         throw new DispatchClusterException($"No leader was elected within {WaitTimeout.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
 
-    private async Task<FaultOutcome> ReplaceAsync(string fault, RecordLine leader, Func<Task> inject, string what)
+    private async Task<FaultOutcome> ReplaceAsync(string fault, RecordLine leader, ProcessSignal signal, string what)
     {
         var from = cluster.Records.Lines.Count;
         var at = BootClock.NowNanoseconds;
-        await inject();
+        cluster.Member(leader.Member).Send(signal);
         narrator.Begin($"Leader {leader.Member} (term {leader.Term}) {what}");
         return await SuccessorAsync(fault, leader, from, at);
     }
@@ -188,12 +200,6 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         throw new DispatchClusterException(
             $"No member other than leader {leader} became coordinator within {WaitTimeout.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
-
-    private Func<Task> Signalling(RecordLine leader, ProcessSignal signal) => () =>
-    {
-        cluster.Member(leader.Member).Send(signal);
-        return Task.CompletedTask;
-    };
 
     private static TimeSpan Between(long fromNanoseconds, RecordLine to) =>
         TimeSpan.FromMicroseconds((to.AtNanoseconds - fromNanoseconds) / 1e3);
