@@ -48,5 +48,8 @@ internal sealed record ModeOutcome
 
     public double WithoutLeaderSeconds => Vacancies.Sum(vacancy => vacancy.Seconds);
 
+    /// <summary>Whether the observation ended during a vacancy, so that <see cref="WithoutLeaderSeconds"/> is only a lower bound.</summary>
+    public bool IsCutOff => Vacancies.Any(vacancy => vacancy.End == VacancyEnd.Open);
+
     public int FalsePromotions => Vacancies.Count(vacancy => vacancy.IsFalse);
 }

@@ -39,6 +39,7 @@ internal sealed record Report(
     public IEnumerable<string> Warnings => Outcomes.Where(IsDisturbed)
         .Select(outcome => $"“{outcome.Name}” was disturbed: a cluster had no leader for longer than the fault explains.")
         .Prepend(Busy())
+        .Concat(LowerBounds())
         .Concat(NotMeasured)
         .OfType<string>();
 
@@ -99,6 +100,17 @@ internal sealed record Report(
         "cold caches, repeated work and investigation. Use your own estimate; the table of the yearly projection assumes " +
         $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)}. Automatic after a delay is the approval policy with " +
         "OnRequestTimeout=Promote, so it is computed from the measurements of that cluster.";
+
+    /// <summary>
+    /// The projection ends a vacancy with a request by the operator's approval, wherever the observation ended. Without a request, it has
+    /// only the part that was observed.
+    /// </summary>
+    private IEnumerable<string> LowerBounds() =>
+        from outcome in Outcomes
+        from mode in outcome.Modes
+        where outcome.PerYear > 0 && mode.Vacancies.Any(vacancy => vacancy is { End: VacancyEnd.Open, AskedAfterSeconds: null })
+        select $"{Title(mode.Mode)}: the yearly downtime is a lower bound, because “{outcome.Name}” ended without a leader or a " +
+            "promotion request. Raise its observeSeconds.";
 
     private static bool IsDisturbed(ScenarioOutcome outcome) =>
         FaultCatalog.All.FirstOrDefault(fault => fault.Key == outcome.Fault) is { } fault

@@ -15,7 +15,7 @@ internal static class ReportTables
             [
                 outcome.Name,
                 report.Title(mode.Mode),
-                $"{Words.Number(mode.WithoutLeaderSeconds)} s",
+                Words.WithoutLeader(mode),
                 Text(mode.LeaderChanges),
                 Text(mode.FalsePromotions),
                 Text(mode.OperatorActions),

@@ -23,6 +23,8 @@ internal static class Words
         _ => $"{Short(seconds / 3600)} h",
     };
 
+    public static string WithoutLeader(ModeOutcome mode) => $"{(mode.IsCutOff ? "at least " : "")}{Number(mode.WithoutLeaderSeconds)} s";
+
     public static string Availability(double share) => (share * 100).ToString("F5", CultureInfo.InvariantCulture) + " %";
 
     private static string Short(double value) => value.ToString(value >= 10 ? "F0" : "0.#", CultureInfo.InvariantCulture);

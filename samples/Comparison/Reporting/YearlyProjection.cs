@@ -9,7 +9,8 @@ namespace Comparison.Reporting;
 /// </summary>
 /// <remarks>
 /// A vacancy that waited for an operator lasts for the request, the reaction and the promotion. It ends earlier if the old leader was
-/// measured to return first. A promotion is false if the old leader would have returned within the configured window.
+/// measured to return first. A promotion is false if the old leader would have returned within the configured window. If the
+/// observation ended while the request was open, the observed time is not used.
 /// </remarks>
 internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
 {

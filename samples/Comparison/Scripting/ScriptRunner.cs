@@ -44,7 +44,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
             foreach (var outcome in modeOutcomes)
             {
                 report(
-                    $"  {outcome.Mode,-10} {outcome.WithoutLeaderSeconds,6:F2} s without a leader, " +
+                    $"  {outcome.Mode,-10} {Words.WithoutLeader(outcome),8} without a leader, " +
                     $"{outcome.LeaderChanges} leader changes, {outcome.FalsePromotions} false promotions, " +
                     $"{outcome.OperatorActions} approvals, {outcome.TasksLost} tasks lost");
             }

@@ -80,6 +80,19 @@ public sealed partial class ReportTests
         Assert.Contains("“Crash” was disturbed", HtmlReport.Write(report), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0.5, 60 * 7.5 / 60)]
+    [InlineData(null, 60 * 9.98 / 60)]
+    public void A_vacancy_that_outlasts_the_observation_is_a_lower_bound(double? requestedAfter, double yearlyMinutes)
+    {
+        var open = new VacancyFigure(VacancyEnd.Open, 9.98) { AskedAfterSeconds = requestedAfter };
+        var report = Report with { Outcomes = [Outcomes.Of("Stop", 60, new VacancyFigure(VacancyEnd.Automatic, 0.5), open)] };
+
+        Assert.Equal(["0.50 s", "at least 9.98 s", "0.50 s"], ReportTables.Measured(report).Rows.Select(row => row[2]));
+        Assert.Equal(yearlyMinutes, report.Year.Of("approval", reactionSeconds: 7).DowntimeMinutes, precision: 6);
+        Assert.Equal(requestedAfter is null, report.Warnings.Any(warning => warning.Contains("lower bound", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Lines_are_clipped_at_the_top_and_the_axis_has_round_numbers()
     {
