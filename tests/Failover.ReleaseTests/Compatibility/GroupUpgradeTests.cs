@@ -12,11 +12,13 @@ public sealed class GroupUpgradeTests
     // The non-voting member goes first both times, so each of its releases runs against voters of the other.
     private static readonly string[] Members = ["worker", .. MixedCluster.InitialVoters];
 
-    [OptInFact(OptIn.Packages)]
-    public async Task Members_are_drained_and_replaced_one_by_one_while_keys_come_and_go()
+    [OptInTheory(OptIn.Packages)]
+    [InlineData(Releases.Fifth)]
+    [InlineData(Releases.Latest)]
+    public async Task Members_are_drained_and_replaced_one_by_one_while_keys_come_and_go(string release)
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");
-        var released = await ReleasedBuilds.BuildMemberAsync(Releases.Latest);
+        var released = await ReleasedBuilds.BuildMemberAsync(release);
         using var directory = new TempDirectory();
         var file = directory.PathOf("tenants.txt");
         await using var cluster = new MixedCluster();

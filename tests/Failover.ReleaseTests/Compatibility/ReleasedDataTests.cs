@@ -20,6 +20,7 @@ public sealed class ReleasedDataTests
     [InlineData("f416d8c-recovered", "n1")]
     [InlineData("cd2497b4", "n1", "n2", "n3")]
     [InlineData("bb6132b2", "n1", "n2", "n3")]
+    [InlineData("cbd596e6", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -61,11 +62,13 @@ public sealed class ReleasedDataTests
             () => "not every partition has a new leader that is not drained");
     }
 
-    [Fact]
-    public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4()
+    [Theory]
+    [InlineData("bb6132b2")]
+    [InlineData("cbd596e6")]
+    public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
-        var stored = await ExtractAsync(cluster, "bb6132b2");
+        var stored = await ExtractAsync(cluster, archive);
         string[] keys = ["acme", "Acme", "Ann@x.org", new string('k', 200)];
 
         await cluster.StartAsync();

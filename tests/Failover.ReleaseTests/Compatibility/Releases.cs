@@ -15,7 +15,10 @@ internal static class Releases
     /// <summary>The preview of release 1.1, the first build with data format 4.</summary>
     public const string Preview = "b26b3ee5d5ca1364e4dda1049b990d7a5df2f1b3";
 
-    /// <summary>Release 1.1, the first with data format 4. It is the baseline of package validation.</summary>
-    public const string Latest = "bb6132b259270dec8bf2c1ca9b3e1cc1a1e704bb";
-    public const string LatestVersion = "1.1.0";
+    /// <summary>Release 1.1, the first with data format 4.</summary>
+    public const string Fifth = "bb6132b259270dec8bf2c1ca9b3e1cc1a1e704bb";
+
+    /// <summary>Release 1.2. It is the baseline of package validation.</summary>
+    public const string Latest = "cbd596e6fb1414010895eaebe60cd3e243d5baae";
+    public const string LatestVersion = "1.2.0";
 }

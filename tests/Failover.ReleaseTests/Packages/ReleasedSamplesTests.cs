@@ -12,6 +12,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     [InlineData(Releases.Second)]
     [InlineData(Releases.Third)]
     [InlineData(Releases.Fourth)]
+    [InlineData(Releases.Fifth)]
     [InlineData(Releases.Latest)]
     public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
     {
