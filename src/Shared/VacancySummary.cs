@@ -75,7 +75,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     private static VacancySummary Summarize(string? member, string cause, IEnumerable<ElectionStatus> elections)
     {
         var obstacles = elections.GroupBy(ObstacleOf).OrderBy(obstacle => obstacle.Key).ToArray();
-        var effects = obstacles.Select((obstacle, index) => Describe(obstacle.Key, obstacle.Count(), hasNoun: index == 0));
+        var effects = obstacles.Select((obstacle, index) => Describe(obstacle.Key, [.. obstacle], hasNoun: index == 0));
         return new VacancySummary(member, $"{cause}; {string.Join(", ", effects)}", obstacles[0].Key, [.. obstacles[0]]);
     }
 
@@ -89,12 +89,13 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
         _ => VacancyObstacle.None,
     };
 
-    private static string Describe(VacancyObstacle obstacle, int count, bool hasNoun)
+    private static string Describe(VacancyObstacle obstacle, ElectionStatus[] elections, bool hasNoun)
     {
+        var count = elections.Length;
         var (noun, awaits, @is, has) = count == 1 ? (" election", "awaits", "is", "has") : (" elections", "await", "are", "have");
         return $"{count.ToString("N0", CultureInfo.InvariantCulture)}{(hasNoun ? noun : "")} " + obstacle switch
         {
-            VacancyObstacle.Approval => $"{awaits} approval",
+            VacancyObstacle.Approval => $"{awaits} approval{ApprovalText.ProgressSuffix([.. elections.Select(one => one.Request!)])}",
             VacancyObstacle.Pause => $"{@is} paused",
             VacancyObstacle.Rejection => $"{has} only rejected candidates",
             VacancyObstacle.NoCandidate => $"{has} no eligible candidate",

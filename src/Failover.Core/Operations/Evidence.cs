@@ -44,6 +44,13 @@ public sealed record Evidence
     /// <summary>The latest leaderships of the election, oldest first; at most five.</summary>
     public IReadOnlyList<TermRecord> RecentPromotions { get; init => field = value ?? []; } = [];
 
+    /// <summary>
+    /// The approvals of the request's earlier revisions, which no longer count, and why; at most five. Null if there are none, or if a
+    /// coordinator of an earlier release revised the request. For display only, and not part of the evidence's hash.
+    /// </summary>
+    [System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LapsedApproval>? VoidedApprovals { get; init; }
+
     /// <summary>The number of connected voters that can fail without the cluster losing its majority.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public int QuorumMargin => Connected - Quorum;

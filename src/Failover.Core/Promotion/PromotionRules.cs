@@ -1,4 +1,5 @@
 using Failover.Elections;
+using Failover.Sessions;
 using Failover.Shared;
 
 namespace Failover.Promotion;
@@ -66,8 +67,22 @@ internal static class PromotionRules
             $"every eligible candidate was rejected or timed out ({string.Join("; ", reasons)}); an operator may promote one");
     }
 
+    /// <summary>The sessions that were eligible when the evidence was collected.</summary>
+    public static IEnumerable<SessionId> EligibleIn(Evidence evidence) =>
+        evidence.Candidates.Where(report => report.Rank is not null).Select(report => report.Session!.Value);
+
     /// <summary>
-    /// Whether the open request keeps its candidate, because the same candidates are eligible and the best wins only a tie-break. Otherwise
+    /// Whether the eligible candidates still match the request's evidence. Once it has an approval, added candidates do not count, because
+    /// an orchestrator replaces a crashed replica while the operators are deciding.
+    /// </summary>
+    public static bool KeepsCandidates(PromotionRequest request, IEnumerable<SessionId> eligible)
+    {
+        var shown = EligibleIn(request.Evidence).ToHashSet();
+        return request.Approvals.Count > 0 ? shown.IsSubsetOf(eligible) : shown.SetEquals(eligible);
+    }
+
+    /// <summary>
+    /// Whether the open request keeps its candidate, because its candidates are unchanged and the best wins only a tie-break. Otherwise
     /// every approval would change the numbers of leaderships, and so revise all other open requests.
     /// </summary>
     private static bool RemainsProposed(
@@ -75,8 +90,7 @@ internal static class PromotionRules
         request is not null
         && request.Candidate == candidate.Session
         && (candidate.Priority, candidate.Position) == (best.Priority, best.Position)
-        && request.Evidence.Candidates.Where(known => known.Rank is not null).Select(known => known.Session!.Value).ToHashSet()
-            .SetEquals(eligible.Select(other => other.Session));
+        && KeepsCandidates(request, eligible.Select(other => other.Session));
 
     /// <summary>Counts open proposals as leaderships, so that requests that open together do not all propose the same member.</summary>
     private static RankedCandidate FindLeastProposed(RankedCandidate[] open, RankedCandidate best) => open

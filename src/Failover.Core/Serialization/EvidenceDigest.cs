@@ -15,6 +15,7 @@ internal static class EvidenceDigest
         var known = evidence with
         {
             IsOldLeaderReplaced = false,
+            VoidedApprovals = null,
 
             // The serializer does not reject null items, and log contents must never make the state machine throw.
             RecentPromotions = [.. evidence.RecentPromotions.Select(term => term is null ? null! : term with { DetectionMs = null })],

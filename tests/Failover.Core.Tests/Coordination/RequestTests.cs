@@ -70,13 +70,12 @@ public sealed class RequestTests
     [Fact]
     public void A_reason_in_an_earlier_releases_wording_is_the_same_basis_for_an_approval()
     {
-        var evidence = Crashed(Approved()).Log.Request.Evidence;
-        var current = Basis("it is unhealthy: disk");
+        const string Why = "its policy chose c, which cannot be promoted: ";
+        var request = Crashed(Approved()).Log.Request;
+        var current = new ApprovalBasis(Id("b"), $"{Why}it is unhealthy: disk", request.Evidence, ApprovalsNeeded: 1);
 
-        Assert.Equal(current, Basis("it reports itself unfit: disk"));
-        Assert.NotEqual(current, Basis("it reports itself unfit: memory"));
-
-        ApprovalBasis Basis(string why) => ApprovalBasis.Of(Id("b"), $"its policy chose c, which cannot be promoted: {why}", evidence);
+        Assert.Equal(RevisionCause.None, current.CompareWith(request with { Why = $"{Why}it reports itself unfit: disk" }));
+        Assert.Equal(RevisionCause.Why, current.CompareWith(request with { Why = $"{Why}it reports itself unfit: memory" }));
     }
 
     [Fact]

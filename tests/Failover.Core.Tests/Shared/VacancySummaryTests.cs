@@ -89,6 +89,29 @@ public sealed class VacancySummaryTests
             lines.Select(line => (line.Member, line.Text)));
     }
 
+    [Theory]
+    [InlineData("", "", "0 of 2 approvals")]
+    [InlineData("ann:b", "ann:b", "1 of 2 approvals, by ann")]
+    [InlineData("", "ann:b", "1 with 1 of 2 approvals, by ann; 1 with 0 of 2 approvals")]
+    [InlineData("ann:b bob:c", "ann:b bob:c", "1 of 2 approvals, by ann and bob for c")]
+    public void Requests_that_need_several_approvals_show_their_count_and_approvers(string first, string second, string expected)
+    {
+        var line = Assert.Single(VacancySummary.Of(Status(ApprovedBy(first), ApprovedBy(second))));
+
+        Assert.Equal($"web1 crashed; 2 elections await approval ({expected})", line.Text);
+
+        static ElectionStatus ApprovedBy(string approvals)
+        {
+            var log = WithOpenRequest(Approved(2));
+            foreach (var approval in approvals.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            {
+                log.Approve(approval.Split(':')[1], approval.Split(':')[0]);
+            }
+
+            return Requested with { Request = log.Request };
+        }
+    }
+
     [Fact]
     public void An_outage_has_no_lines() => Assert.Empty(VacancySummary.Of(Status(Requested) with { Outage = "No majority." }));
 

@@ -311,15 +311,14 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         evidence.RequestProbes(election);
         if (evidence.IsProbeComplete(election) && committed.Request.Revision == request.Revision)
         {
-            ReviseIfChanged(plan, election, request, candidate, why, evidence.Collect(plan.State, election, ranking));
+            var found = evidence.Collect(plan.State, election, ranking);
+            ReviseIfChanged(plan, election, request, new ApprovalBasis(candidate, why, found, election.Policy.Approvals));
         }
     }
 
-    private void ReviseIfChanged(
-        EntryPlan plan, ElectionState election, PromotionRequest request, SessionId? candidate, string why, Evidence found)
+    private void ReviseIfChanged(EntryPlan plan, ElectionState election, PromotionRequest request, ApprovalBasis basis)
     {
-        if (ApprovalBasis.Of(candidate, why, found) == ApprovalBasis.Of(request.Candidate, request.Why, request.Evidence)
-            && request.ApprovalsNeeded == election.Policy.Approvals)
+        if (basis.CompareWith(request) == RevisionCause.None)
         {
             return;
         }
@@ -327,8 +326,9 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         timers.Start(TimerKey.RequestRevision(election, request), context.Settings.RevisionTime);
         if (timers.HasElapsed(TimerKey.RequestRevision(election, request)))
         {
-            plan.Add(new Command.ReviseRequest(election.Name, request.Number, request.Revision, candidate, why, found));
-            candidates.MoveProposal(request.Candidate, candidate);
+            var found = basis.EvidenceAfter(request);
+            plan.Add(new Command.ReviseRequest(election.Name, request.Number, request.Revision, basis.Candidate, basis.Why, found));
+            candidates.MoveProposal(request.Candidate, basis.Candidate);
         }
     }
 }

@@ -1,0 +1,67 @@
+using System.Globalization;
+
+namespace Failover.Shared;
+
+/// <summary>Describes how far the approval of promotion requests has come, in the same words for the CLI and the dashboard.</summary>
+internal static class ApprovalText
+{
+    /// <summary>The most variants that a summary of several requests names.</summary>
+    private const int MaxVariants = 2;
+
+    /// <summary>The most approvals that one candidate has, because approvals of different candidates do not add up.</summary>
+    public static int CountOf(PromotionRequest request) =>
+        request.Approvals.CountBy(approval => approval.Candidate).Select(count => count.Value).DefaultIfEmpty().Max();
+
+    /// <summary>For example <c>1 of 2 approvals, by alice</c>.</summary>
+    public static string Progress(PromotionRequest request) =>
+        Progress(CountOf(request), request.ApprovalsNeeded, [.. ApproversOf(request)]);
+
+    /// <inheritdoc cref="Progress(PromotionRequest)"/>
+    public static string Progress(int given, int needed, IReadOnlyList<string> approvers) =>
+        $"{given} of {CountText.Of(needed, "approval")}{(approvers.Count == 0 ? "" : $", by {string.Join(" and ", approvers)}")}";
+
+    /// <summary>Names the approvers, and the candidate of each one who did not choose the proposed one.</summary>
+    public static IEnumerable<string> ApproversOf(PromotionRequest request) => request.Approvals.Select(approval =>
+        approval.Candidate == request.Candidate?.Member ? approval.By.Actor : $"{approval.By.Actor} for {approval.Candidate}");
+
+    /// <summary>The progress in parentheses, after a space. Empty if one approval suffices for each request.</summary>
+    public static string ProgressSuffix(IReadOnlyCollection<PromotionRequest> requests)
+    {
+        if (requests.All(request => request.ApprovalsNeeded <= 1))
+        {
+            return "";
+        }
+
+        var variants = requests.OrderByDescending(CountOf).CountBy(Progress).ToArray();
+        if (variants is [var only])
+        {
+            return $" ({only.Key})";
+        }
+
+        var named = variants.Take(MaxVariants).Select(variant => $"{Figure(variant.Value)} with {variant.Key}");
+        return $" ({string.Join("; ", named)}{(variants.Length > MaxVariants ? "; …" : "")})";
+    }
+
+    /// <summary>The approvals that revisions have voided, except those of operators who have approved again.</summary>
+    public static IEnumerable<LapsedApproval> VoidedOf(PromotionRequest request) =>
+        (request.Evidence.VoidedApprovals ?? []).Where(voided => request.Approvals.All(approval => approval.By.Actor != voided.Actor));
+
+    /// <summary>States whose approvals were voided and why, in a few sentences.</summary>
+    public static IEnumerable<string> DescribeVoided(IReadOnlyCollection<PromotionRequest> requests)
+    {
+        var variants = requests.SelectMany(VoidedOf).CountBy(voided => voided).OrderByDescending(variant => variant.Value).ToArray();
+        foreach (var (voided, count) in variants.Take(MaxVariants))
+        {
+            var scope = requests.Count == 1 ? "" : $" of {CountText.Of(count, "request")}";
+            yield return $"{voided.Actor}'s approval{scope} was voided, because {voided.Reason}. {voided.Actor} can approve again.";
+        }
+
+        if (variants.Length > MaxVariants)
+        {
+            var others = CountText.Of(variants.Skip(MaxVariants).Sum(variant => variant.Value), "other approval");
+            yield return $"Also voided: {others}; 'failover requests ELECTION' shows why.";
+        }
+    }
+
+    private static string Figure(int count) => count.ToString("N0", CultureInfo.InvariantCulture);
+}
