@@ -26,7 +26,7 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
 
     public TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
 
-    public ILogger Logger { get; } = services.GetRequiredService<ILoggerFactory>().CreateLogger("Failover.AspNetCore");
+    public ILogger Logger { get; } = new GuardedLogger(services.GetRequiredService<ILoggerFactory>(), "Failover.AspNetCore");
 
     /// <inheritdoc cref="IFailoverOperations.Outage"/>
     public string? Outage => _operations?.Outage;

@@ -1,4 +1,5 @@
 using Failover.AspNetCore.Access;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +26,7 @@ internal sealed class ManagementApi
         Limits = new RateLimits(Options, TimeProvider.System);
         Clock = services.GetService<TimeProvider>() ?? TimeProvider.System;
         Stopping = services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None;
-        Logger = services.GetService<ILoggerFactory>()?.CreateLogger("Failover.AspNetCore") ?? NullLogger.Instance;
+        Logger = new GuardedLogger(services.GetService<ILoggerFactory>() ?? NullLoggerFactory.Instance, "Failover.AspNetCore");
     }
 
     public FailoverHttpOptions Options { get; }

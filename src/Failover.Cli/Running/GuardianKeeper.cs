@@ -7,8 +7,9 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Cli.Running;
 
 /// <summary>Keeps a guardian ready, also on a standby, so that its startup never delays a failover. Thread-safe.</summary>
-internal sealed class GuardianKeeper(RunOptions options, ClusterSettings settings, ILogger<GuardianKeeper> logger) : BackgroundService
+internal sealed class GuardianKeeper(RunOptions options, ClusterSettings settings, GuardedLoggerFactory loggers) : BackgroundService
 {
+    private readonly ILogger _logger = loggers.CreateLogger<GuardianKeeper>();
     private readonly SemaphoreSlim _gate = new(1);
     private volatile GuardianProcess? _current;
     private GuardianProcess? _exited;
@@ -23,7 +24,7 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
         {
             if (_current is not { Exited.IsCompleted: false })
             {
-                starting = new GuardianProcess(options, settings.Timing, settings.Self, logger);
+                starting = new GuardianProcess(options, settings.Timing, settings.Self, _logger);
                 await starting.PrepareAsync(cancellationToken);
                 _current?.Dispose();
                 (_current, starting) = (starting, null);
@@ -48,7 +49,7 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
     {
         if (_current is { } guardian && await guardian.ForwardAsync(signal))
         {
-            logger.SignalForwarded(signal);
+            _logger.SignalForwarded(signal);
         }
     }
 
@@ -66,10 +67,10 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new SupervisedLoop("guardian", GetAsync, TimeProvider.System, logger)
+        new SupervisedLoop("guardian", GetAsync, TimeProvider.System, _logger)
         {
             WaitForWork = WaitForExitAsync,
-            LogFailure = (error, delay) => logger.GuardianNotStarted(error.Message, delay.TotalSeconds),
+            LogFailure = (error, delay) => _logger.GuardianNotStarted(error.Message, delay.TotalSeconds),
         }.RunAsync(stoppingToken);
 
     private async ValueTask<bool> WaitForExitAsync(CancellationToken cancellationToken)
@@ -79,7 +80,7 @@ internal sealed class GuardianKeeper(RunOptions options, ClusterSettings setting
         {
             await guardian.Exited.WaitAsync(cancellationToken);
             _exited = guardian;
-            logger.GuardianExited();
+            _logger.GuardianExited();
         }
 
         return true;

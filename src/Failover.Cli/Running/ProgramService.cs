@@ -1,4 +1,5 @@
 using Failover.Configuration;
+using Failover.Diagnostics;
 using Failover.Leaderships;
 using Failover.Leases;
 using Microsoft.Extensions.Hosting;
@@ -8,11 +9,12 @@ namespace Failover.Cli.Running;
 
 /// <summary>Runs the program for one leadership. It returns only when all of the program's processes have ended.</summary>
 internal sealed class ProgramService(
-    RunOptions run, GuardianKeeper guardians, ClusterSettings settings, IHostApplicationLifetime host, ILogger<ProgramService> logger)
+    RunOptions run, GuardianKeeper guardians, ClusterSettings settings, IHostApplicationLifetime host, GuardedLoggerFactory loggers)
     : LeaderService
 {
     private static readonly TimeProvider Clock = BootTimeProvider.Instance;
 
+    private readonly ILogger _logger = loggers.CreateLogger<ProgramService>();
     private long? _graceEnd;
 
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
@@ -26,7 +28,7 @@ internal sealed class ProgramService(
             // SIGTERM may arrive before the token is cancelled: from the guardian, or from a service manager that signals everything.
             if (!held.MayBegin || host.ApplicationStopping.IsCancellationRequested)
             {
-                logger.ProgramStopped(leadership.Election, leadership.Term, exit.Description);
+                _logger.ProgramStopped(leadership.Election, leadership.Term, exit.Description);
                 return;
             }
 
@@ -37,7 +39,7 @@ internal sealed class ProgramService(
             }
 
             // A renewal came too late for the guardian, which is not the program's failure.
-            logger.ProgramRestarting(leadership.Election, leadership.Term);
+            _logger.ProgramRestarting(leadership.Election, leadership.Term);
         }
     }
 

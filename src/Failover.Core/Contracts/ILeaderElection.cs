@@ -26,9 +26,15 @@ public interface ILeaderElection
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <returns>A leadership that was held when the wait ended.</returns>
     /// <remarks>
+    /// <para>
+    /// A handover or a shutdown waits only for leader services. Work that you start after this call can still be running when the
+    /// successor starts, even if it observes <see cref="Failover.Leadership.Token"/>. To avoid that, use a <see cref="LeaderService"/>.
+    /// </para>
+    /// <para>
     /// A member joins its cluster only after every hosted service has started. Call this method from the <c>ExecuteAsync</c> of a
-    /// <c>BackgroundService</c>, not from <c>StartAsync</c>, or use a <see cref="LeaderService"/>. A call from <c>StartAsync</c> with that
-    /// method's token throws. With any other token, it blocks host startup, and warning 1405 is logged after 10 s.
+    /// <c>BackgroundService</c>, not from <c>StartAsync</c>. A call from <c>StartAsync</c> with that method's token throws. With any other
+    /// token, it blocks host startup, and warning 1405 is logged after 10 s.
+    /// </para>
     /// </remarks>
     /// <exception cref="FailoverException">
     /// A hosted service passed the token of its <c>StartAsync</c>, so the wait would never complete.

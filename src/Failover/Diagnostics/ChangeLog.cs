@@ -106,7 +106,7 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
                 return;
             }
 
-            _timer ??= timeProvider.CreateTimer(_ => FlushOnTimer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _timer ??= timeProvider.CreateTimer(_ => Flush(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             _timer.Change(wait, Timeout.InfiniteTimeSpan);
         }
     }
@@ -172,18 +172,5 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
     {
         _timer?.Dispose();
         _timer = null;
-    }
-
-    private void FlushOnTimer()
-    {
-        try
-        {
-            Flush();
-        }
-#pragma warning disable CA1031 // On a timer, a log provider's exception would end the process, and it cannot be logged.
-        catch (Exception)
-#pragma warning restore CA1031
-        {
-        }
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 
 namespace Failover.Diagnostics;
 
@@ -7,13 +8,13 @@ internal static class FailoverActivity
 {
     public const string SourceName = "Failover";
 
-    private static readonly ActivitySource Source = new(SourceName);
+    private static readonly ActivitySource? Source = GuardedActivity.CreateSource(SourceName);
     private static readonly AsyncLocal<bool> IsSuppressed = new();
 
     /// <summary>Starts a span for an operation such as <c>hand_over</c>, or returns null if there is no listener.</summary>
-    public static Activity? Start(string operation, string election, long? term = null)
+    public static GuardedActivity? Start(string operation, string election, long? term = null)
     {
-        var activity = HasListeners ? Source.StartActivity($"failover.{operation}") : null;
+        var activity = HasListeners ? GuardedActivity.Start(Source, $"failover.{operation}") : null;
         activity?.SetTag("failover.election", election);
         if (term is { } value)
         {
@@ -24,7 +25,8 @@ internal static class FailoverActivity
     }
 
     /// <summary>Whether there is a listener. State that only spans need is kept only while this is true.</summary>
-    public static bool HasListeners => Source.HasListeners() && !IsSuppressed.Value;
+    [MemberNotNullWhen(true, nameof(Source))]
+    public static bool HasListeners => Source is not null && Source.HasListeners() && !IsSuppressed.Value;
 
     /// <summary>Disables tracing for the current asynchronous flow and everything that it starts.</summary>
     public static void SuppressInCurrentFlow() => IsSuppressed.Value = true;
@@ -41,20 +43,13 @@ internal static class FailoverActivity
             return;
         }
 
-        using var activity = Source.StartActivity($"failover.{operation}", ActivityKind.Internal, parentContext: default, startTime: from);
+        using var activity = GuardedActivity.Start(Source, $"failover.{operation}", from);
         foreach (var (name, value) in tags)
         {
             activity?.SetTag(name, value);
         }
 
         // The clocks of two coordinators may differ.
-        activity?.SetEndTime((to < from ? from : to).UtcDateTime);
-    }
-
-    /// <summary>Marks a span as failed.</summary>
-    public static void Fail(this Activity? activity, Exception error)
-    {
-        activity?.SetStatus(ActivityStatusCode.Error, error.Message);
-        activity?.AddException(error);
+        activity?.SetEndTime(to < from ? from : to);
     }
 }

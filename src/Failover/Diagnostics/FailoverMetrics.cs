@@ -22,21 +22,21 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Func<TimeSpan?> _leaseRemaining;
     private readonly Func<ClusterState>? _state;
     private readonly Func<VoterHealth>? _voters;
-    private readonly Meter _meter;
-    private readonly Counter<long> _renewals;
-    private readonly Counter<long> _promotions;
-    private readonly Histogram<double> _vacancyDuration;
-    private readonly Gauge<int> _sessions;
-    private readonly Counter<long> _coordinatorChanges;
-    private readonly UpDownCounter<int> _leadershipsHeld;
-    private readonly Gauge<long> _snapshotSize;
-    private readonly Counter<long> _handlerErrors;
-    private readonly UpDownCounter<int> _stuckServices;
+    private readonly GuardedMeter _meter;
+    private readonly GuardedMeter.Recorder<long> _renewals;
+    private readonly GuardedMeter.Recorder<long> _promotions;
+    private readonly GuardedMeter.Recorder<double> _vacancyDuration;
+    private readonly GuardedMeter.Recorder<int> _sessions;
+    private readonly GuardedMeter.Recorder<long> _coordinatorChanges;
+    private readonly GuardedMeter.Recorder<int> _leadershipsHeld;
+    private readonly GuardedMeter.Recorder<long> _snapshotSize;
+    private readonly GuardedMeter.Recorder<long> _handlerErrors;
+    private readonly GuardedMeter.Recorder<int> _stuckServices;
     private readonly ConcurrentDictionary<string, bool> _isKeySourceFailing = [];
-    private readonly Counter<long> _requests;
-    private readonly Counter<long> _refusedRaftTerms;
-    private readonly Counter<long> _alerts;
-    private readonly Counter<long> _starvations;
+    private readonly GuardedMeter.Recorder<long> _requests;
+    private readonly GuardedMeter.Recorder<long> _refusedRaftTerms;
+    private readonly GuardedMeter.Recorder<long> _alerts;
+    private readonly GuardedMeter.Recorder<long> _starvations;
     private readonly ElectionFlags _openRequests = new();
     private readonly ElectionFlags _openVacancies = new();
     private HashSet<string> _configuredElections = [];
@@ -61,7 +61,7 @@ internal sealed class FailoverMetrics : IDisposable
         _leaseRemaining = leaseRemaining;
         _state = state;
         _voters = voters;
-        _meter = meterFactory?.Create(MeterName) ?? new Meter(MeterName);
+        _meter = new GuardedMeter(meterFactory?.Create(MeterName) ?? new Meter(MeterName));
         _renewals = _meter.CreateCounter<long>("failover.renewals", "{renewal}", "Renewals of this member's session, by result.");
         _promotions = _meter.CreateCounter<long>("failover.promotions", "{promotion}", "Promotions applied here, by cause.");
         _vacancyDuration = _meter.CreateHistogram(
@@ -131,23 +131,23 @@ internal sealed class FailoverMetrics : IDisposable
     {
         Volatile.Write(ref _isStarted, true);
         Volatile.Write(ref _configuredElections, [.. elections]);
-        _starvations.Add(0, _cluster);
+        _starvations.Record(0, _cluster);
         foreach (var election in _configuredElections)
         {
-            _leadershipsHeld.Add(0, _cluster, Election(election));
-            _requests.Add(0, _cluster, Election(election), Change("opened"));
+            _leadershipsHeld.Record(0, _cluster, Election(election));
+            _requests.Record(0, _cluster, Election(election), Change("opened"));
             _openRequests.Add(election);
         }
     }
 
     public void Renewed(bool confirmed) =>
-        _renewals.Add(1, _cluster, new KeyValuePair<string, object?>("failover.renewal.result", confirmed ? "confirmed" : "failed"));
+        _renewals.Record(1, _cluster, new KeyValuePair<string, object?>("failover.renewal.result", confirmed ? "confirmed" : "failed"));
 
     /// <summary>Counts a promotion, and records the time without a leader if it is known.</summary>
     public void Promoted(VacancyCause cause, TimeSpan? withoutLeader)
     {
         var tag = Cause(cause);
-        _promotions.Add(1, _cluster, tag);
+        _promotions.Record(1, _cluster, tag);
         if (withoutLeader is { } known)
         {
             _vacancyDuration.Record(known.TotalSeconds, _cluster, tag);
@@ -156,34 +156,34 @@ internal sealed class FailoverMetrics : IDisposable
 
     /// <summary>Counts a request that was opened or escalated.</summary>
     public void RequestChanged(string election, RequestStep step) =>
-        _requests.Add(1, _cluster, Election(election), Change(step == RequestStep.Opened ? "opened" : "escalated"));
+        _requests.Record(1, _cluster, Election(election), Change(step == RequestStep.Opened ? "opened" : "escalated"));
 
     public void SessionsCounted(int open) => _sessions.Record(open, _cluster);
 
-    public void ThreadPoolStarved() => _starvations.Add(1, _cluster);
+    public void ThreadPoolStarved() => _starvations.Record(1, _cluster);
 
-    public void CoordinatorChanged() => _coordinatorChanges.Add(1, _cluster);
+    public void CoordinatorChanged() => _coordinatorChanges.Record(1, _cluster);
 
-    public void LeadershipBegan(string election) => _leadershipsHeld.Add(1, _cluster, Election(election));
+    public void LeadershipBegan(string election) => _leadershipsHeld.Record(1, _cluster, Election(election));
 
-    public void LeadershipEnded(string election) => _leadershipsHeld.Add(-1, _cluster, Election(election));
+    public void LeadershipEnded(string election) => _leadershipsHeld.Record(-1, _cluster, Election(election));
 
     public void RaftTermRefused(string member) =>
-        _refusedRaftTerms.Add(1, _cluster, new KeyValuePair<string, object?>("failover.member", member));
+        _refusedRaftTerms.Record(1, _cluster, new KeyValuePair<string, object?>("failover.member", member));
 
     /// <summary>Initializes a receiver's failure count to 0.</summary>
-    public void AlertReceiverAdded(string receiver) => _alerts.Add(0, _cluster, Receiver(receiver), AlertResult(isDelivered: false));
+    public void AlertReceiverAdded(string receiver) => _alerts.Record(0, _cluster, Receiver(receiver), AlertResult(isDelivered: false));
 
-    public void AlertSent(string receiver, bool isDelivered) => _alerts.Add(1, _cluster, Receiver(receiver), AlertResult(isDelivered));
+    public void AlertSent(string receiver, bool isDelivered) => _alerts.Record(1, _cluster, Receiver(receiver), AlertResult(isDelivered));
 
     public void SnapshotSized(long bytes) => _snapshotSize.Record(bytes, _cluster);
 
     public void HandlerFailed(string election, string handler) =>
-        _handlerErrors.Add(1, _cluster, Election(election), new KeyValuePair<string, object?>("failover.handler", handler));
+        _handlerErrors.Record(1, _cluster, Election(election), new KeyValuePair<string, object?>("failover.handler", handler));
 
-    public void ServiceStuck(string election) => _stuckServices.Add(1, _cluster, Election(election));
+    public void ServiceStuck(string election) => _stuckServices.Record(1, _cluster, Election(election));
 
-    public void StuckServiceEnded(string election) => _stuckServices.Add(-1, _cluster, Election(election));
+    public void StuckServiceEnded(string election) => _stuckServices.Record(-1, _cluster, Election(election));
 
     public void KeySourceChanged(string group, bool isFailing) => _isKeySourceFailing[NameSyntax.AllOf(group)] = isFailing;
 

@@ -32,7 +32,19 @@ internal static class LogText
     /// </summary>
     public static Exception Of(Exception error)
     {
-        var text = error.ToString();
+        string text;
+        try
+        {
+            text = error.ToString();
+        }
+#pragma warning disable CA1031 // The application's exception type may override Message or ToString.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+            var unreadable = $"{error.GetType()}: The exception's text could not be read.";
+            return new EscapedException(unreadable, unreadable);
+        }
+
         if (Lines(text).All(line => PlainText.IsPlain(line.Replace('\t', ' '))))
         {
             return error;

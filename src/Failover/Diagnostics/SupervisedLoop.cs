@@ -43,7 +43,7 @@ internal sealed class SupervisedLoop(string name, Func<CancellationToken, Task> 
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ticks = Interval is null ? null : new PeriodicTimer(Interval(), time);
-        using var hang = time.CreateTimer(_ => TryLog(OnHang), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        using var hang = time.CreateTimer(_ => OnHang(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
         // A separate task, so that a call that blocks its thread can also be abandoned.
         var loop = Task.Run(() => RepeatAsync(ticks, hang, stopping), CancellationToken.None);
@@ -54,21 +54,7 @@ internal sealed class SupervisedLoop(string name, Func<CancellationToken, Task> 
         }
         catch (TimeoutException)
         {
-            TryLog(() => logger.BackgroundServiceAbandoned(name, StopTimeout.TotalSeconds));
-        }
-    }
-
-    /// <summary>A logging provider's exception would end the loop, or on a timer the process, and there is nowhere to report it.</summary>
-    private static void TryLog(Action log)
-    {
-        try
-        {
-            log();
-        }
-#pragma warning disable CA1031 // See the summary.
-        catch (Exception)
-#pragma warning restore CA1031
-        {
+            logger.BackgroundServiceAbandoned(name, StopTimeout.TotalSeconds);
         }
     }
 
@@ -96,7 +82,7 @@ internal sealed class SupervisedLoop(string name, Func<CancellationToken, Task> 
 #pragma warning restore CA1031
             {
                 var delay = Backoff.After(++failures);
-                TryLog(() => OnFailure(LogText.Of(error), delay));
+                OnFailure(LogText.Of(error), delay);
                 await Task.Delay(delay, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }

@@ -14,18 +14,12 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 
     public async Task<PromotionVerdict> DecideAsync(string name, PromotionContext context)
     {
-        // A blocking policy must not block the caller, and one that hangs is abandoned.
-        using var ending = new CancellationTokenSource(timeout, timeProvider);
+        // A policy or its constructor must not block the caller, and one that hangs is abandoned.
+        using var ending = new CallTimeout(timeout, timeProvider);
         try
         {
-            if (services.GetKeyedService<IPromotionPolicy>(name) is not { } policy)
-            {
-                return PromotionVerdict.RequireApproval($"the policy '{name}' is not registered on the member that was asked");
-            }
-
-            var verdict = await Task.Run(() => policy.DecideAsync(context, ending.Token).AsTask(), CancellationToken.None)
+            return await Task.Run(() => InvokeAsync(name, context, ending.Token), CancellationToken.None)
                 .WaitAsync(timeout, timeProvider).ConfigureAwait(false);
-            return Bounded(verdict) ?? PromotionVerdict.RequireApproval($"the policy '{name}' decided nothing");
         }
         catch (TimeoutException)
         {
@@ -39,6 +33,17 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
             logger.PolicyFailed(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
             return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {error.Message}"));
         }
+    }
+
+    private async Task<PromotionVerdict> InvokeAsync(string name, PromotionContext context, CancellationToken cancellationToken)
+    {
+        if (services.GetKeyedService<IPromotionPolicy>(name) is not { } policy)
+        {
+            return PromotionVerdict.RequireApproval($"the policy '{name}' is not registered on the member that was asked");
+        }
+
+        var verdict = await policy.DecideAsync(context, cancellationToken).ConfigureAwait(false);
+        return Bounded(verdict) ?? PromotionVerdict.RequireApproval($"the policy '{name}' decided nothing");
     }
 
     private static string Shorten(string reason) => PlainText.Shorten(reason, CommandLimits.Reason);

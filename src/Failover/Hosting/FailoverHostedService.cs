@@ -25,7 +25,7 @@ internal sealed class FailoverHostedService(
     ElectionGroups groups,
     ShutdownSequence shutdown,
     FailedHost failed,
-    ILoggerFactory loggers,
+    GuardedLoggerFactory loggers,
     IHostApplicationLifetime? lifetime = null) : IHostedLifecycleService, IFailoverCluster, IAsyncDisposable, IDisposable
 {
     /// <summary>How long event handlers may take to process their queued events when a test simulates a crash.</summary>

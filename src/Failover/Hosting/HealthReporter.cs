@@ -18,12 +18,12 @@ namespace Failover.Hosting;
 /// receive all checks.
 /// </remarks>
 internal sealed class HealthReporter(
-    HealthCheckService healthChecks,
+    HealthCheckRunner healthChecks,
     FailoverRegistrations registrations,
     ClusterSettings settings,
     IMemberDriver driver,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
-    ILoggerFactory loggers) : BackgroundService
+    GuardedLoggerFactory loggers) : BackgroundService
 {
     // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.
     private const string OwnTag = "failover";
@@ -70,11 +70,11 @@ internal sealed class HealthReporter(
     /// <summary>Returns the current health problem, or null. Never throws.</summary>
     private async Task<string?> FindProblemAsync(TimeSpan limit, CancellationToken stoppingToken)
     {
-        using var timeout = new CancellationTokenSource(limit, timeProvider);
+        using var timeout = new CallTimeout(limit, timeProvider);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stoppingToken);
         try
         {
-            var report = await healthChecks.CheckHealthAsync(Counts, either.Token).ConfigureAwait(false);
+            var report = await healthChecks.RunAsync(Counts, either.Token).ConfigureAwait(false);
             return report.Status == HealthStatus.Unhealthy ? Describe(report) : null;
         }
 #pragma warning disable CA1031 // A check's constructor may throw anything, which makes this member unhealthy.

@@ -48,7 +48,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         CurrentLease lease,
         FailoverMetrics metrics,
         PromotionPolicyInvoker policies,
-        ILoggerFactory loggerFactory)
+        GuardedLoggerFactory loggerFactory)
     {
         (_settings, _voters, _network, _lease, _metrics) = (settings, voters, network, lease, metrics);
         (_context, _feed, _timeProvider) = (context, context.Feed, context.TimeProvider);

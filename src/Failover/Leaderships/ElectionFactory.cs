@@ -22,7 +22,7 @@ internal sealed class ElectionFactory(
     FailedHost host,
     ClusterFeed feed,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
-    ILoggerFactory loggerFactory)
+    GuardedLoggerFactory loggerFactory)
 {
     private readonly ILogger _electionLogger = loggerFactory.CreateLogger(LogCategories.LeaderElection);
     private readonly ILogger _handlerLogger = loggerFactory.CreateLogger(LogCategories.HandlerPump);

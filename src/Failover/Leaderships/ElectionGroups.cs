@@ -19,7 +19,7 @@ internal sealed class ElectionGroups(
     DriverContext driver,
     ElectionRegistry registry,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
-    ILoggerFactory loggers,
+    GuardedLoggerFactory loggers,
     IHostApplicationLifetime? lifetime = null) : IElectionGroups
 {
     private const int ManyKeys = 1_000;

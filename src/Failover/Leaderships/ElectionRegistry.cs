@@ -18,7 +18,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly IServiceScopeFactory _scopes;
     private readonly DriverContext _context;
     private readonly FailoverMetrics _metrics;
-    private readonly ILoggerFactory _loggerFactory;
+    private readonly GuardedLoggerFactory _loggerFactory;
     private readonly List<AsyncServiceScope> _handlerScopes = [];
     private readonly ConcurrentQueue<HandlerPump> _pumps = [];
 
@@ -37,7 +37,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         IServiceScopeFactory scopes,
         DriverContext context,
         FailoverMetrics metrics,
-        ILoggerFactory loggerFactory)
+        GuardedLoggerFactory loggerFactory)
     {
         _settings = settings;
         _registrations = registrations;

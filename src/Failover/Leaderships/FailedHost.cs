@@ -16,6 +16,9 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
     /// <summary>Whether there is a host to stop.</summary>
     public bool CanStop => lifetime is not null;
 
+    /// <summary>Whether the host has been asked to stop, for any reason.</summary>
+    public bool IsStopping => lifetime?.ApplicationStopping.IsCancellationRequested == true;
+
     // Matched by name to avoid a dependency on Microsoft.Extensions.Hosting.WindowsServices.
     private bool IsWindowsService
     {
@@ -53,6 +56,14 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
                 FlushTimeout));
         }
 
-        lifetime.StopApplication();
+        try
+        {
+            lifetime.StopApplication();
+        }
+#pragma warning disable CA1031 // The host logs a callback's exception after all callbacks have run, and its logger may throw anything.
+        catch (Exception) when (IsStopping)
+#pragma warning restore CA1031
+        {
+        }
     }
 }

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Leaderships;
 
 /// <summary>Runs a hosted service while this process is the leader, calling its lifecycle methods as a host would.</summary>
-internal sealed class HostedLeaderService<TService>(TService service) : LeaderService
+internal sealed class HostedLeaderService<TService>(TService service, ForcedStop forcedStop, FailedHost host) : LeaderService
     where TService : class, IHostedService
 {
     private readonly IHostedLifecycleService? _lifecycle = service as IHostedLifecycleService;
@@ -16,9 +16,9 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
 
         // Stop it even if it failed to start. Unlike after a failed host start, the process keeps running, and so would partly started
         // work.
-        await TryAsync(() => _lifecycle?.StoppingAsync(CancellationToken.None)).ConfigureAwait(false);
-        await TryAsync(() => service.StopAsync(CancellationToken.None)).ConfigureAwait(false);
-        await TryAsync(() => _lifecycle?.StoppedAsync(CancellationToken.None)).ConfigureAwait(false);
+        await TryStopAsync(forced => _lifecycle?.StoppingAsync(forced)).ConfigureAwait(false);
+        await TryStopAsync(StopAsync).ConfigureAwait(false);
+        await TryStopAsync(forced => _lifecycle?.StoppedAsync(forced)).ConfigureAwait(false);
         if (failures is [var only])
         {
             ExceptionDispatchInfo.Throw(only);
@@ -28,14 +28,17 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
             throw new AggregateException(failures);
         }
 
+        Task TryStopAsync(Func<CancellationToken, Task?> stop) =>
+            TryAsync(() => forcedStop.CallAsync(forced => stop(forced) ?? Task.CompletedTask, (HeldLeadership)leadership));
+
         // As in a host, each method is called even if an earlier one threw.
-        async Task TryAsync(Func<Task?> call)
+        async Task TryAsync(Func<Task> call)
         {
             try
             {
-                await ((call() ?? Task.CompletedTask).ConfigureAwait(false));
+                await call().ConfigureAwait(false);
             }
-            catch (OperationCanceledException) when (lost.IsCancellationRequested)
+            catch (OperationCanceledException) when (lost.IsCancellationRequested || host.IsStopping)
             {
                 // The service stopped as requested.
             }
@@ -44,6 +47,22 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
 #pragma warning restore CA1031
             {
                 failures.Add(error);
+            }
+        }
+    }
+
+    private async Task StopAsync(CancellationToken forced)
+    {
+        try
+        {
+            await (service.StopAsync(forced) ?? Task.CompletedTask).ConfigureAwait(false);
+        }
+        finally
+        {
+            // A BackgroundService returns as soon as the token is cancelled, but its work must still count as running.
+            if (forced.IsCancellationRequested && service is BackgroundService { ExecuteTask: { } work })
+            {
+                await work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }

@@ -73,7 +73,7 @@ internal sealed class KeySourceReader(
 
     private async Task<string?[]> ReadAsync(CancellationToken stopping)
     {
-        using var timeout = new CancellationTokenSource(use.Options.Timeout, time);
+        using var timeout = new CallTimeout(use.Options.Timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
         var scope = scopes.CreateAsyncScope();
         try
@@ -86,7 +86,7 @@ internal sealed class KeySourceReader(
             either.Token.ThrowIfCancellationRequested();
             return [.. keys];
         }
-        catch (OperationCanceledException error) when (timeout.IsCancellationRequested && !stopping.IsCancellationRequested)
+        catch (OperationCanceledException error) when (timeout.Token.IsCancellationRequested && !stopping.IsCancellationRequested)
         {
             throw new TimeoutException(
                 $"The read took longer than KeySourceOptions.Timeout ({ConfigurationProblems.Show(use.Options.Timeout)}).", error);

@@ -4,7 +4,6 @@ using Failover.Driver;
 using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Failover.Leaderships;
 
@@ -16,7 +15,7 @@ internal sealed class KeySourceService(
     IServiceScopeFactory scopes,
     FailoverMetrics metrics,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
-    ILoggerFactory loggers) : BackgroundService
+    GuardedLoggerFactory loggers) : BackgroundService
 {
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

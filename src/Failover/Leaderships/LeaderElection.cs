@@ -133,7 +133,7 @@ internal sealed class LeaderElection(
         }
         catch (FailoverException error)
         {
-            activity.Fail(error);
+            activity?.Fail(error);
             throw;
         }
     }
@@ -152,7 +152,7 @@ internal sealed class LeaderElection(
         }
         catch (TimeoutException error)
         {
-            activity.Fail(error);
+            activity?.Fail(error);
             throw new FailoverException(
                 $"Election '{Name}': no quorum confirmed the leadership in term {leadership.Term} " +
                 $"within {confirmTimeout.TotalSeconds:0.###} s.",
@@ -214,10 +214,19 @@ internal sealed class LeaderElection(
 
             // Publish first, because a service starts on another thread and reads the election without the lock.
             Volatile.Write(ref _leadership, leadership);
-            leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner => runner.Run(leadership)));
-            Notify(LeadershipEvent.Elected(leadership));
-            Interlocked.Exchange(ref _began, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
-            leadership.FollowLease(reason => EndFromOutside(leadership, reason));
+            try
+            {
+                leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner => runner.Run(leadership)));
+                Notify(LeadershipEvent.Elected(leadership));
+                var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                Interlocked.Exchange(ref _began, next).TrySetResult();
+            }
+            finally
+            {
+                // The thread pool throws if it cannot add a thread, but still runs the service, whose token must then be cancelled.
+                leadership.FollowLease(reason => EndFromOutside(leadership, reason));
+            }
+
             if (_isStopping)
             {
                 ResignForShutdown(leadership);

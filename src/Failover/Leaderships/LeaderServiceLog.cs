@@ -26,7 +26,7 @@ internal static partial class LeaderServiceLog
     [LoggerMessage(1205, LogLevel.Critical,
         "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after its cancellation in term {Term}. A handover " +
         "waits for it, but if the leadership was lost, it may now be running concurrently with the new leader's service. Make " +
-        "ExecuteAsync observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
+        "ExecuteAsync, or a hosted service's StopAsync, observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
     public static partial void ServiceStuck(this ILogger logger, string election, string service, double seconds, long term);
 
     [LoggerMessage(1206, LogLevel.Warning,

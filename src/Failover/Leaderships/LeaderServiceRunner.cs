@@ -165,7 +165,7 @@ internal sealed class LeaderServiceRunner(
         if (error is null)
         {
             logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
-            if (leadership.MayBegin && timeProvider.GetElapsedTime(started) < MinRunTime)
+            if (leadership.MayBegin && !host.IsStopping && timeProvider.GetElapsedTime(started) < MinRunTime)
             {
                 logger.ServiceReturnedAtOnce(leadership.Election, use.Job.Name, leadership.Term);
             }
@@ -205,9 +205,9 @@ internal sealed class LeaderServiceRunner(
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
             await service.ExecuteAsync(leadership, leadership.Token).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
+        catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested || host.IsStopping)
         {
-            // The service stopped as requested.
+            // The service stopped as requested. ApplicationStopping, which it may also observe, is cancelled before its own token.
         }
         catch (Exception error)
         {

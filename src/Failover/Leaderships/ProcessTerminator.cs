@@ -8,7 +8,7 @@ namespace Failover.Leaderships;
 /// Terminates the process with a direct system call. A normal exit would run application handlers, which may hang like the stuck service.
 /// <see cref="Environment.FailFast(string)"/> first writes to stderr, which may be a full pipe (docs/design/leases.md).
 /// </summary>
-internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProcessTerminator
+internal sealed partial class ProcessTerminator(GuardedLoggerFactory loggers) : IProcessTerminator
 {
     // The same exit codes as Environment.FailFast: 128 + SIGABRT on Unix, and COR_E_FAILFAST on Windows.
     private const int UnixExitCode = 134;
@@ -23,8 +23,9 @@ internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProce
         // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
         InBackground(() => _logger.Terminating(LogText.Of(message)));
         InBackground(() => Console.Error.WriteLine(message));
-        using var never = new ManualResetEvent(initialState: false);
-        never.WaitOne(flushTimeout);
+#pragma warning disable RS0030 // There is nothing to wait for, and a wait handle may be unavailable.
+        Thread.Sleep(flushTimeout);
+#pragma warning restore RS0030
         try
         {
             End();
@@ -35,14 +36,15 @@ internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProce
         }
     }
 
+    /// <summary>If no thread can be started, the process terminates without the message.</summary>
     private static void InBackground(Action write) =>
-        new Thread(() => Try(write)) { IsBackground = true, Name = "Failover termination log" }.Start();
+        Try(() => new Thread(() => Try(write)) { IsBackground = true, Name = "Failover termination log" }.Start());
 
-    private static void Try(Action write)
+    private static void Try(Action action)
     {
         try
         {
-            write();
+            action();
         }
 #pragma warning disable CA1031 // The process is about to terminate anyway.
         catch (Exception)

@@ -10,7 +10,7 @@ namespace Failover.Leaderships;
 /// <summary>
 /// Counts the exceptions that repeat a recent one of another election, as when a database fails under hundreds of keys. Thread-safe.
 /// </summary>
-internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider, ILoggerFactory loggers)
+internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider, GuardedLoggerFactory loggers)
     : IDisposable
 {
     /// <summary>How long after the first exception of a kind the others are counted.</summary>
@@ -85,16 +85,8 @@ internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] 
             return;
         }
 
-        try
-        {
-            var names = NameList.Of([.. repeats.Others.Select(ElectionNames.Display)]);
-            _logger.ExceptionsCounted(kind.Source, kind.Type.Name, ElectionNames.Display(repeats.First), repeats.Others.Count, names);
-        }
-#pragma warning disable CA1031 // On a timer, a log provider's exception would end the process, and it cannot be logged.
-        catch (Exception)
-#pragma warning restore CA1031
-        {
-        }
+        var names = NameList.Of([.. repeats.Others.Select(ElectionNames.Display)]);
+        _logger.ExceptionsCounted(kind.Source, kind.Type.Name, ElectionNames.Display(repeats.First), repeats.Others.Count, names);
     }
 
     /// <summary>Excludes the message, which often names the key.</summary>

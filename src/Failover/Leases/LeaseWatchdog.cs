@@ -32,7 +32,7 @@ internal sealed class LeaseWatchdog : IDisposable
     /// <summary>When the thread's current wait ends at the latest, or null.</summary>
     private long? _wakeAt;
 
-    /// <summary>Starts the thread.</summary>
+    /// <summary>Starts the thread, and one that cancels tokens, because the process may be unable to start it when it is needed.</summary>
     public LeaseWatchdog(TimeProvider timeProvider, ILogger? logger = null)
     {
         _timeProvider = timeProvider;
@@ -43,6 +43,7 @@ internal sealed class LeaseWatchdog : IDisposable
             Name = "Failover lease watchdog",
             Priority = ThreadPriority.AboveNormal,
         };
+        _canceller.ReserveThread();
         _thread.Start();
     }
 
@@ -134,6 +135,7 @@ internal sealed class LeaseWatchdog : IDisposable
             _disposed = true;
         }
 
+        _canceller.ReleaseThread();
         _wake.Set();
         if (!keepsRunning && Thread.CurrentThread != _thread)
         {

@@ -11,12 +11,14 @@ namespace Failover.Leases;
 internal readonly record struct LocalDelays(TimeSpan Gc, TimeSpan Throttled, TimeSpan Paused, TimeSpan ThreadPool)
 {
     private const string BlockingAdvice =
-        "Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads. To tolerate such a wait, raise " +
+        "Remove blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads. A long queue has the same effect, so use " +
+        "Parallel.ForEachAsync instead of one Task.Run for each of many items. To tolerate such a wait, raise " +
         "Failover:MaxThreadPoolDelay, or Failover:LeaseDuration if the wait was already below that limit.";
 
     private const string DiskAdvice =
         "The data directory was being written, and the Raft library blocks up to two pool threads while it flushes. If that disk is " +
-        "slow, use a faster one or raise ThreadPool.SetMinThreads. Only if it is fast, look for blocking calls in the application.";
+        "slow, use a faster one or raise ThreadPool.SetMinThreads. Only if it is fast, look for blocking calls in the application, " +
+        "or for a long queue of Task.Run items, which Parallel.ForEachAsync avoids.";
 
     public LocalDelays Since(LocalDelays previous) =>
         new(Gc - previous.Gc, Throttled - previous.Throttled, Paused - previous.Paused, ThreadPool - previous.ThreadPool);

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Failover.Sessions;
 
 namespace Failover.Leases;
@@ -111,7 +112,7 @@ internal sealed class SessionLease
     }
 
     /// <summary>
-    /// Registers a callback that runs once when the lease ends, or immediately if it has ended. The callback must not block or throw.
+    /// Registers a callback that runs once when the lease ends, or immediately if it has ended. The callback must not block.
     /// </summary>
     public void OnEnded(Action<string> callback)
     {
@@ -136,7 +137,7 @@ internal sealed class SessionLease
         }
     }
 
-    /// <summary>Notifies subscribers that the lease has ended.</summary>
+    /// <summary>Notifies all subscribers that the lease has ended, even if one of them throws.</summary>
     /// <returns>False if they were already notified.</returns>
     public bool NotifyEnded(string reason)
     {
@@ -147,11 +148,22 @@ internal sealed class SessionLease
             _endHandlers = null;
         }
 
+        ExceptionDispatchInfo? failure = null;
         foreach (var handler in handlers ?? [])
         {
-            handler(reason);
+            try
+            {
+                handler(reason);
+            }
+#pragma warning disable CA1031 // Rethrown once every leadership has ended. Completing a task throws if the pool cannot add a thread.
+            catch (Exception error)
+#pragma warning restore CA1031
+            {
+                failure ??= ExceptionDispatchInfo.Capture(error);
+            }
         }
 
+        failure?.Throw();
         return handlers is not null;
     }
 

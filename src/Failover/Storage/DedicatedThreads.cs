@@ -6,7 +6,10 @@ namespace Failover.Storage;
 /// Runs code that may block outside the thread pool, which log entries and connections need. One thread serves all work that returns
 /// promptly. Work that blocks keeps its thread, and delays other work by only a few milliseconds. Thread-safe.
 /// </summary>
-/// <remarks>Awaiting an instance moves the rest of the method to one of its threads, up to the next incomplete await.</remarks>
+/// <remarks>
+/// Awaiting an instance moves the rest of the method to one of its threads, up to the next incomplete await. While no thread can be
+/// started, work runs on the threads that exist, including those of the pool.
+/// </remarks>
 internal sealed class DedicatedThreads(string name) : INotifyCompletion
 {
     /// <summary>Limits the threads that are added in vain if the workers were only delayed, for example by the JIT.</summary>
@@ -23,11 +26,39 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
     private int _idle;
     private long _taken;
     private bool _isMonitored;
+    private bool _keepsIdleWorker;
 
     /// <summary>Whether work never waits for other work. The callers must then limit their concurrency.</summary>
     public bool IsEager { get; init; }
 
+    /// <summary>Starts a thread. Tests replace it to imitate a shortage.</summary>
+    public Action<Thread> StartThread { get; init; } = static thread => thread.UnsafeStart();
+
     public bool IsCompleted => false;
+
+    private bool IsKeptWorker => _keepsIdleWorker && _idle == 1;
+
+    /// <summary>Starts a thread, and keeps one idle until <see cref="ReleaseThread"/>, so that work never depends on a new one.</summary>
+    public void ReserveThread()
+    {
+        lock (_gate)
+        {
+            Start(Work);
+            _workers++;
+            _idle++;
+            _keepsIdleWorker = true;
+        }
+    }
+
+    /// <summary>Lets the reserved thread exit. Work can still be posted.</summary>
+    public void ReleaseThread()
+    {
+        lock (_gate)
+        {
+            _keepsIdleWorker = false;
+            Monitor.PulseAll(_gate);
+        }
+    }
 
     /// <summary>Queues work, which must not throw, and returns immediately.</summary>
     public void Post(Action work)
@@ -36,15 +67,19 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
         {
             _queue.Enqueue(work);
             Monitor.Pulse(_gate);
-            if (_workers == 0 || (IsEager && _queue.Count > _idle))
+            if (TryProvideWorker())
             {
-                AddWorker();
+                return;
             }
-            else if (_queue.Count > _idle && !_isMonitored)
-            {
-                Start(AddWorkersWhileStalled);
-                _isMonitored = true;
-            }
+        }
+
+        try
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(static threads => threads.RunNext(), this, preferLocal: false);
+        }
+        catch (Exception error) when (IsThreadShortage(error))
+        {
+            // The pool could not add a thread either, but it has queued the item.
         }
     }
 
@@ -56,13 +91,63 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
     {
     }
 
-    private void Start(ThreadStart run) => new Thread(run) { IsBackground = true, Name = name }.UnsafeStart();
+    /// <summary>How .NET reports the limit of threads, or on Unix the limit of handles, which a new thread needs.</summary>
+    private static bool IsThreadShortage(Exception error) => error is OutOfMemoryException or ThreadStartException;
 
-    private void AddWorker()
+    private void Start(ThreadStart run) => StartThread(new Thread(run) { IsBackground = true, Name = name });
+
+    private bool TryStart(ThreadStart run)
     {
-        Start(Work);
+        try
+        {
+            Start(run);
+            return true;
+        }
+        catch (Exception error) when (IsThreadShortage(error))
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Returns false if the newest work needs a thread that could not be started.</summary>
+    private bool TryProvideWorker()
+    {
+        if (_queue.Count <= _idle)
+        {
+            return true;
+        }
+
+        if (_workers == 0 || IsEager)
+        {
+            return TryAddWorker();
+        }
+
+        _isMonitored = _isMonitored || TryStart(AddWorkersWhileStalled);
+        return _isMonitored;
+    }
+
+    private bool TryAddWorker()
+    {
+        if (!TryStart(Work))
+        {
+            return false;
+        }
+
         _workers++;
         _idle++;
+        return true;
+    }
+
+    /// <summary>Runs on the thread pool, in place of a worker that could not be started.</summary>
+    private void RunNext()
+    {
+        Action? work;
+        lock (_gate)
+        {
+            _queue.TryDequeue(out work);
+        }
+
+        work?.Invoke();
     }
 
     private void Work()
@@ -79,7 +164,7 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
         lock (_gate)
         {
             _idle += wasBusy ? 1 : 0;
-            while (_queue.Count == 0 && Monitor.Wait(_gate, IdleTimeout))
+            while (_queue.Count == 0 && (Monitor.Wait(_gate, IsKeptWorker ? Timeout.InfiniteTimeSpan : IdleTimeout) || IsKeptWorker))
             {
             }
 
@@ -112,13 +197,14 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
                 }
 
                 var missing = _taken == taken && _idle == 0 ? Math.Min(Math.Min(_queue.Count, _workers), MaxAddedAtOnce) : 0;
-                for (var i = 0; i < missing; i++)
+                var added = 0;
+                while (added < missing && TryAddWorker())
                 {
-                    AddWorker();
+                    added++;
                 }
 
                 // The first work that a new worker takes is no sign of progress.
-                taken = _taken + missing;
+                taken = _taken + added;
             }
         }
     }

@@ -26,4 +26,13 @@ public sealed class LogTextTests
 
     [Fact]
     public void A_reason_is_logged_as_one_line() => Assert.Equal(@"a\u{0a}b\u{1b}", LogText.Of("a\nb\u001b"));
+
+    [Fact]
+    public void An_exception_whose_text_cannot_be_read_is_logged_by_its_type() =>
+        Assert.Contains(nameof(UnreadableException), LogText.Of(new UnreadableException()).ToString(), StringComparison.Ordinal);
+
+    private sealed class UnreadableException : Exception
+    {
+        public override string Message => throw new NotSupportedException();
+    }
 }

@@ -1,4 +1,6 @@
 using Failover.Diagnostics;
+using Failover.Shared;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Diagnostics;
 
@@ -107,5 +109,5 @@ public sealed class SupervisedLoopTests : IDisposable
             return work(token);
         },
         _time,
-        _logs);
+        new GuardedLogger(new LoggerFactory([_logs]), "test"));
 }

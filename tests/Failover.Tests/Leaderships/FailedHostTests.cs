@@ -33,6 +33,21 @@ public sealed class FailedHostTests : IDisposable
     }
 
     [Fact]
+    public void A_stop_callback_and_a_logger_that_both_throw_do_not_reach_the_failing_member()
+    {
+        using var logs = new LogRecorder();
+        logs.Logged += _ => throw new IOException("the event log is full");
+        var lifetime = new Microsoft.Extensions.Hosting.Internal.ApplicationLifetime(
+            logs.CreateLogger<Microsoft.Extensions.Hosting.Internal.ApplicationLifetime>());
+        lifetime.ApplicationStopping.Register(() => throw new InvalidOperationException("broken"));
+
+        new FailedHost(_terminator, new ConsoleLifetime(), lifetime).Stop("The disk is gone.");
+
+        Assert.True(lifetime.ApplicationStopping.IsCancellationRequested);
+        Assert.Single(logs.Entries);
+    }
+
+    [Fact]
     public void A_warm_up_member_does_not_change_the_exit_code()
     {
         Environment.ExitCode = 0;

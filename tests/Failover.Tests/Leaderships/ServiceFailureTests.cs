@@ -40,6 +40,23 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
+    public async Task A_cancellation_while_the_host_is_stopping_is_no_failure()
+    {
+        await using var harness = Harness.Create(
+            builder => builder.AddLeaderService<ScriptedService>(Harness.Election),
+            election => election.ServiceFailureAction = ServiceFailureAction.StopHost);
+        harness.Script.Body = (leadership, _) => ServiceScript.UntilLost(leadership, harness.Lifetime.ApplicationStopping);
+        harness.Elect(term: 1);
+        Assert.Equal("create", await harness.Script.NextAsync());
+
+        harness.Lifetime.Signal();
+
+        await harness.Orders.Runners.Single().Idle.SoonAsync();
+        Assert.False(harness.Lifetime.StopRequested.IsCompleted);
+        Assert.DoesNotContain(harness.Logs.Entries, entry => entry.Id is 1202 or 1203 or 1210);
+    }
+
+    [Fact]
     public async Task An_unrequested_cancellation_is_a_failure()
     {
         await using var harness = CreateHarness();

@@ -27,6 +27,7 @@ public sealed class LeaseDiagnosisTests
     [Theory]
     [InlineData(true, "If that disk is slow")]
     [InlineData(false, "Remove blocking calls")]
+    [InlineData(false, "Parallel.ForEachAsync")]
     public void Starvation_is_blamed_on_the_application_only_if_the_log_was_not_being_flushed(bool wasLogWritten, string advice)
     {
         using var log = new LogRecorder();

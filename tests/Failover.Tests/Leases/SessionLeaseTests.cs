@@ -26,6 +26,24 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
+    public void Every_leadership_ends_with_the_lease_even_if_ending_another_throws()
+    {
+        var (lease, ended) = (Grant(), new List<int>());
+        foreach (var number in Enumerable.Range(0, 3))
+        {
+            lease.OnEnded(_ =>
+            {
+                ended.Add(number);
+                throw new InvalidOperationException("no thread");
+            });
+        }
+
+        Assert.Throws<InvalidOperationException>(() => lease.End("expired"));
+
+        Assert.Equal([0, 1, 2], ended.Order());
+    }
+
+    [Fact]
     public void A_confirmed_renewal_extends_the_lease()
     {
         var lease = Grant();

@@ -5,7 +5,10 @@ namespace Failover.Tests.Storage;
 
 public sealed class DedicatedThreadsTests
 {
-    private readonly DedicatedThreads _threads = new("test");
+    private readonly DedicatedThreads _threads;
+    private volatile bool _isShortOfThreads;
+
+    public DedicatedThreadsTests() => _threads = new("test") { StartThread = StartUnlessShort };
 
     [Fact]
     public async Task All_work_starts_although_all_of_it_blocks()
@@ -62,6 +65,66 @@ public sealed class DedicatedThreadsTests
         await Eventually.TrueAsync(() => !first.IsAlive);
 
         Assert.NotSame(first, await FindThreadAsync().SoonAsync());
+    }
+
+    [Fact]
+    public async Task A_reserved_thread_serves_work_during_a_shortage_and_exits_when_it_is_released()
+    {
+        _threads.ReserveThread();
+        _isShortOfThreads = true;
+
+        // Longer than any other thread stays idle.
+        await Task.Delay(TimeSpan.FromMilliseconds(600), TimeProvider.System, TestContext.Current.CancellationToken);
+        var thread = await FindThreadAsync().SoonAsync();
+
+        Assert.Equal("test", thread.Name);
+        _threads.ReleaseThread();
+        await Eventually.TrueAsync(() => !thread.IsAlive);
+    }
+
+    [Fact]
+    public async Task Work_runs_on_the_thread_pool_if_no_thread_can_be_started()
+    {
+        _isShortOfThreads = true;
+        var isOnPool = new TaskCompletionSource<bool>();
+
+        _threads.Post(() => isOnPool.SetResult(Thread.CurrentThread.IsThreadPoolThread));
+
+        Assert.True(await isOnPool.Task.SoonAsync());
+    }
+
+    [Fact]
+    public async Task Work_behind_blocked_work_runs_during_a_shortage()
+    {
+        var (started, release) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new ManualResetEventSlim());
+        _threads.Post(() =>
+        {
+            started.SetResult();
+            release.Wait();
+        });
+        await started.Task.SoonAsync();
+        _isShortOfThreads = true;
+
+        try
+        {
+            await FindThreadAsync().SoonAsync();
+        }
+        finally
+        {
+            release.Set();
+        }
+    }
+
+    private void StartUnlessShort(Thread thread)
+    {
+        if (_isShortOfThreads)
+        {
+#pragma warning disable CA2201 // The runtime throws this exception if it cannot start a thread.
+            throw new OutOfMemoryException();
+#pragma warning restore CA2201
+        }
+
+        thread.UnsafeStart();
     }
 
     private async Task<Thread> FindThreadAsync()

@@ -16,7 +16,7 @@ internal sealed class AlertService(
     AlertReceivers receivers,
     IOptions<FailoverOptions> options,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
-    ILoggerFactory loggers) : BackgroundService
+    GuardedLoggerFactory loggers) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 

@@ -4,7 +4,6 @@ using Failover.Leases;
 using Failover.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Failover.Administration;
 
@@ -13,7 +12,7 @@ internal sealed class AuditPump(
     IEnumerable<IAuditSink> sinks,
     ClusterFeed feed,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
-    ILoggerFactory loggers) : BackgroundService
+    GuardedLoggerFactory loggers) : BackgroundService
 {
     private readonly AuditDelivery[] _deliveries =
         [.. sinks.Select(sink => new AuditDelivery(sink, feed, timeProvider, loggers.CreateLogger(LogCategories.AuditPump)))];

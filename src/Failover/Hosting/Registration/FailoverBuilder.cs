@@ -109,6 +109,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     {
         ArgumentNullException.ThrowIfNull(tags);
         Services.AddHealthChecks();
+        Services.TryAddSingleton<HealthCheckRunner>();
         AddHostedService<HealthReporter>();
         Registrations.AddHealthCheckTags(tags);
         return this;

@@ -15,10 +15,17 @@ public static class FailoverBuilderExtensions
     /// created and started when each leadership begins, and stopped when it ends.
     /// </summary>
     /// <remarks>
+    /// <para>
     /// Use this method instead of <c>AddHostedService</c>, which runs the service on every member. A host with both registrations fails to
     /// start. All <see cref="IHostedLifecycleService"/> methods are called, in the same order as in a host. A service that fences its
     /// writes should take its <see cref="Leadership"/> as a constructor parameter. Do not use the term of
     /// <see cref="ILeaderElection.Current"/> as a fencing token, because it may already belong to the next leader.
+    /// </para>
+    /// <para>
+    /// The token of each stop method is cancelled one second after the leadership has ended, or after the call if that is later. It is
+    /// never cancelled while the leadership is held, as in a handover. A <see cref="BackgroundService"/> has ended when its
+    /// <c>ExecuteAsync</c> has. Any other service has ended when its stop methods have returned, as in a host.
+    /// </para>
     /// </remarks>
     /// <typeparam name="TService">The type of the hosted service.</typeparam>
     /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>

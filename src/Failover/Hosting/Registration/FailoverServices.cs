@@ -92,6 +92,7 @@ internal static class FailoverServices
     private static void AddHosting(IServiceCollection services)
     {
         services.AddLogging();
+        services.AddSingleton<GuardedLoggerFactory>();
 
         // First, because Lamar would otherwise prefer it to the application's own, unkeyed TimeProvider.
         services.Insert(0, ServiceDescriptor.KeyedSingleton<TimeProvider>(FailoverClock.Key, (_, _) => BootTimeProvider.Instance));
@@ -152,7 +153,7 @@ internal static class FailoverServices
         provider.GetRequiredService<CurrentLease>(),
         provider.GetRequiredService<FailoverMetrics>(),
         provider.GetRequiredService<PromotionPolicyInvoker>(),
-        provider.GetRequiredService<ILoggerFactory>());
+        provider.GetRequiredService<GuardedLoggerFactory>());
 
     private static void AddElections(IServiceCollection services)
     {
@@ -162,6 +163,7 @@ internal static class FailoverServices
         services.AddSingleton<RootServices>();
         services.AddScoped<ElectionScope>();
         services.AddSingleton<RepeatedExceptions>();
+        services.AddSingleton<ForcedStop>();
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
         services.AddSingleton<ElectionGroups>();
@@ -179,7 +181,7 @@ internal static class FailoverServices
     }
 
     private static ILogger Logger(IServiceProvider provider, string category) =>
-        provider.GetRequiredService<ILoggerFactory>().CreateLogger(category);
+        provider.GetRequiredService<GuardedLoggerFactory>().CreateLogger(category);
 
     private static TimeProvider Clock(IServiceProvider provider) => provider.GetRequiredKeyedService<TimeProvider>(FailoverClock.Key);
 

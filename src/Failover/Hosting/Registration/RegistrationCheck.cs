@@ -13,7 +13,7 @@ namespace Failover.Hosting;
 
 /// <summary>Validates leader services against the application's other registrations at host startup, when all of them are known.</summary>
 internal sealed class RegistrationCheck(
-    FailoverBuilder builder, IOptions<FailoverOptions> options, IServiceProvider provider, ILoggerFactory loggers)
+    FailoverBuilder builder, IOptions<FailoverOptions> options, IServiceProvider provider, GuardedLoggerFactory loggers)
 {
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.RegistrationCheck);
 

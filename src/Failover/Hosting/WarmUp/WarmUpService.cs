@@ -20,7 +20,7 @@ internal sealed class WarmUpService(
     CurrentLease lease,
     LeaseWatchdog watchdog,
     ClusterFeed feed,
-    ILoggerFactory loggers) : BackgroundService
+    GuardedLoggerFactory loggers) : BackgroundService
 {
     /// <summary>
     /// The polling interval while waiting for a session and an idle log. By then the cluster has started, and the CPU is less busy.

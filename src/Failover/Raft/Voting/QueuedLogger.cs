@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Raft;
 
-/// <summary>Logs in order from the thread pool, so that a log provider that blocks or throws delays no vote or heartbeat.</summary>
+/// <summary>Logs in order from the thread pool, so that a log provider that blocks delays no vote or heartbeat.</summary>
 internal sealed class QueuedLogger : IAsyncDisposable
 {
     /// <summary>Only a blocked log provider fills the queue. Later events are then dropped.</summary>
@@ -44,14 +44,7 @@ internal sealed class QueuedLogger : IAsyncDisposable
     {
         await foreach (var (log, at) in _queue.Reader.ReadAllAsync().ConfigureAwait(false))
         {
-            try
-            {
-                log(_logger, at);
-            }
-            catch (Exception)
-            {
-                // A log provider has failed, so there is nowhere to report this. The next event may succeed.
-            }
+            log(_logger, at);
         }
     }
 }

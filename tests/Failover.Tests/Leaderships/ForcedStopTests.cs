@@ -1,0 +1,122 @@
+using Failover.Leaderships;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Tests.Leaderships;
+
+/// <summary>The token of a hosted service's <c>StopAsync</c> is cancelled only after the leadership has ended.</summary>
+public sealed class ForcedStopTests
+{
+    private readonly Progress _progress = new();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_stop_is_forced_one_second_after_the_lease_was_lost(bool blocksItsThread)
+    {
+        _progress.BlocksItsThread = blocksItsThread;
+        await using var harness = Create<Bus>();
+        var lease = harness.Elect(term: 1);
+        await _progress.Started.Task.SoonAsync();
+
+        lease.End("expired");
+        var forced = await _progress.Stopping.Task.SoonAsync();
+        await harness.Time.WaitForTimerAsync(ForcedStop.GracePeriod);
+        Assert.False(forced.IsCancellationRequested);
+        harness.Time.Advance(TimeSpan.FromSeconds(1));
+
+        await harness.Orders.Runners.Single().Idle.SoonAsync();
+        Assert.True(forced.IsCancellationRequested);
+        Assert.Empty(harness.Logs.Of(1203));
+    }
+
+    [Fact]
+    public async Task A_handover_forces_no_stop_until_the_leadership_ends()
+    {
+        await using var harness = Create<Bus>();
+        var lease = harness.Elect(term: 1);
+        await _progress.Started.Task.SoonAsync();
+
+        harness.Orders.OnReleaseRequested(1, "handover");
+        var forced = await _progress.Stopping.Task.SoonAsync();
+        harness.Time.Advance(TimeSpan.FromSeconds(1.5));
+        await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
+        Assert.False(forced.IsCancellationRequested);
+
+        lease.End("expired");
+        await harness.Time.PassAsync(ForcedStop.GracePeriod);
+        await forced.CancelledAsync();
+    }
+
+    [Fact]
+    public async Task A_background_service_that_is_stopped_by_force_counts_as_running_until_its_work_ends()
+    {
+        await using var harness = Create<Worker>();
+        var lease = harness.Elect(term: 1);
+        await _progress.Started.Task.SoonAsync();
+
+        lease.End("expired");
+        await harness.Time.PassAsync(ForcedStop.GracePeriod);
+        await (await _progress.Stopping.Task.SoonAsync()).CancelledAsync();
+
+        var stuck = harness.Logs.WaitForAsync(1205);
+        await harness.Time.DoneAsync(stuck, TimeSpan.FromSeconds(1));
+        Assert.Contains("a hosted service's StopAsync", await stuck, StringComparison.Ordinal);
+        Assert.False(harness.Orders.Runners.Single().Idle.IsCompleted);
+        _progress.WorkEnded.SetResult();
+        await harness.Orders.Runners.Single().Idle.SoonAsync();
+    }
+
+    private Harness Create<TService>()
+        where TService : class, IHostedService =>
+        Harness.Create(builder => builder.AddLeaderHostedService<TService>(Harness.Election).Services.AddSingleton(_progress));
+
+    private sealed class Progress
+    {
+        public TaskCompletionSource Started { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource<CancellationToken> Stopping { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public TaskCompletionSource WorkEnded { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public bool BlocksItsThread { get; set; }
+    }
+
+    /// <summary>Like a message bus, it waits for its consumers until the stop is forced.</summary>
+    private sealed class Bus(Progress progress) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken)
+        {
+            progress.Started.SetResult();
+            return Task.CompletedTask;
+        }
+
+        public Task StopAsync(CancellationToken cancellationToken)
+        {
+            progress.Stopping.SetResult(cancellationToken);
+            var consumers = Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+            if (progress.BlocksItsThread)
+            {
+                consumers.GetAwaiter().GetResult();
+            }
+
+            return consumers;
+        }
+    }
+
+    /// <summary>Ignores its token.</summary>
+    private sealed class Worker(Progress progress) : BackgroundService
+    {
+        public override Task StopAsync(CancellationToken cancellationToken)
+        {
+            progress.Stopping.SetResult(cancellationToken);
+            return base.StopAsync(cancellationToken);
+        }
+
+        protected override Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            progress.Started.SetResult();
+            return progress.WorkEnded.Task;
+        }
+    }
+}
