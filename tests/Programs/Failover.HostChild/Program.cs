@@ -18,6 +18,11 @@ if (args is ["burst", .. var settings])
     return await BurstHost.RunAsync(settings);
 }
 
+if (args is ["limited", .. var arguments])
+{
+    return await LimitedHost.RunAsync(arguments);
+}
+
 if (args is ["starving", .. var options])
 {
     return await StarvingHost.RunAsync(options);
