@@ -20,30 +20,22 @@ internal sealed class SocketConnector(ReaderThreads? threads)
 
     private static void Connect(Socket socket, IPEndPoint address, TaskCompletionSource connected, CancellationToken cancellationToken)
     {
-        Exception? failure = null;
         try
         {
-            using var cancellation = cancellationToken.Register(() => socket.Close(timeout: 0));
-            socket.Connect(address);
+            PolledConnect.Run(socket, address, cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            connected.SetCanceled(cancellationToken);
+            return;
         }
         catch (Exception error)
         {
-            failure = error;
+            connected.SetException(error);
+            return;
         }
 
-        // An error that comes from closing the socket must not count as the peer's refusal (rule 6).
-        if (cancellationToken.IsCancellationRequested)
-        {
-            connected.SetCanceled(cancellationToken);
-        }
-        else if (failure is not null)
-        {
-            connected.SetException(failure);
-        }
-        else
-        {
-            connected.SetResult();
-        }
+        connected.SetResult();
     }
 
     private Task ConnectAsync(Socket socket, IPEndPoint address, CancellationToken cancellationToken)
