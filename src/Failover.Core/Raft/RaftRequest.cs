@@ -10,6 +10,9 @@ internal abstract record RaftRequest(long RaftTerm)
         Install = 3,
     }
 
+    /// <summary>Measures the round trip. A pre-vote for Raft term 0 changes nothing, and every release responds to it.</summary>
+    public static RaftRequest Ping { get; } = new Vote(0, 0, 0, IsPreVote: true);
+
     public byte[] Encode()
     {
         using var stream = new MemoryStream();

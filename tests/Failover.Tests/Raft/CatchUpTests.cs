@@ -54,7 +54,7 @@ public sealed class CatchUpTests
         var term = cluster.Member("m2").Log.RaftTerm;
         var (follower, beyond) = (cluster.Member("m2").Log.Node, new RaftRequest.Append(term, 10, term, 10, []));
 
-        Assert.Null(follower.TryHandleHeartbeat("m1", beyond));
+        Assert.Null(follower.TryHandleInline("m1", beyond));
         Assert.Equal(new RaftResponse(term, RaftVerdict.No, LastIndex: 2), await follower.HandleAsync("m1", beyond));
     }
 

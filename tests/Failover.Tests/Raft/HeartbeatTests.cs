@@ -31,6 +31,22 @@ public sealed class HeartbeatTests
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token));
     }
 
+    /// <summary>A follower closes a channel that stays silent, and a starved coordinator could not accept the next one.</summary>
+    [Fact]
+    public async Task A_ping_gets_a_response_on_the_reader_thread_and_a_real_pre_vote_does_not()
+    {
+        await using var cluster = await StartWithLongTimeoutsAsync();
+        var (coordinator, others) = await SettledAsync(cluster);
+        var preVote = new RaftRequest.Vote(coordinator.Log.RaftTerm + 1, 0, 0, IsPreVote: true);
+
+        // The request that earlier releases send.
+        var ping = RaftRequest.Decode(new RaftRequest.Vote(0, 0, 0, IsPreVote: true).Encode());
+
+        Assert.Equal(RaftVerdict.No, coordinator.Log.Node.TryHandleInline(others[0].Name, ping)?.Verdict);
+        Assert.Equal(RaftVerdict.No, others[0].Log.Node.TryHandleInline(coordinator.Name, ping)?.Verdict);
+        Assert.Null(coordinator.Log.Node.TryHandleInline(others[0].Name, preVote));
+    }
+
     /// <summary>A round is exactly one request frame and one response frame.</summary>
     [Theory]
     [InlineData(true)]

@@ -112,10 +112,17 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public void Campaign() => Candidacy.Turn.Begin();
 
     /// <summary>
-    /// Responds to a heartbeat from the current leader without waiting for the disk or DotNext's lock. Returns null for any other request.
+    /// Responds to a ping, or to a heartbeat from the current leader, without waiting for the disk, the thread pool or DotNext's lock. The
+    /// sender would close a channel on which these get no response. Returns null for any other request.
     /// </summary>
-    public RaftResponse? TryHandleHeartbeat(string sender, RaftRequest request)
+    public RaftResponse? TryHandleInline(string sender, RaftRequest request)
     {
+        if (request == RaftRequest.Ping && !_failure.HasOccurred)
+        {
+            // The sender only measures the time, and this member's Raft term may not be persisted yet.
+            return RaftResponse.ToVote(0, VoteResult.StaleTerm);
+        }
+
         if (request is not RaftRequest.Append heartbeat
             || !heartbeat.IsHeartbeatFor(Log.RaftTerm, Log.LastEntryIndex)
             || Leader?.Name != sender
@@ -141,9 +148,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         _terms.Check(sender, request.RaftTerm);
         await CommitCheck.EnsureAsync(Log, sender, request, _failure).ConfigureAwait(false);
         var member = _members[sender];
-
-        // A pre-vote for Raft term 0 only measures the round trip.
-        if (request is RaftRequest.Vote { RaftTerm: > 0 })
+        if (request is RaftRequest.Vote)
         {
             TraceState();
         }
@@ -156,7 +161,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             _ => throw new InvalidDataException("unknown Raft request type"),
         };
         await PrepareAsync(LifecycleToken).ConfigureAwait(false);
-        if (request is RaftRequest.Vote { RaftTerm: > 0 } decided)
+        if (request is RaftRequest.Vote decided)
         {
             TraceState();
             Trace.OnVoteDecided(sender, decided, response);

@@ -120,8 +120,7 @@ internal sealed class MemberLink : IAsyncDisposable
     {
         if (_roundTrip.IsStale || 4 * RoundTrip > _settings.Timing.RequestTimeout)
         {
-            // A pre-vote for Raft term 0 changes nothing, and every release responds to it.
-            Send(new RaftRequest.Vote(0, 0, 0, IsPreVote: true), static _ => { });
+            Send(RaftRequest.Ping, static _ => { });
         }
     }
 

@@ -78,7 +78,7 @@ internal sealed class RaftServer : IAsyncDisposable
                 }
 
                 var request = RaftRequest.Decode(pieces.Complete(number, content));
-                if (_node.TryHandleHeartbeat(channel.Remote.Member, request) is { } immediate)
+                if (_node.TryHandleInline(channel.Remote.Member, request) is { } immediate)
                 {
                     channel.TrySend(RaftFrame.EncodeResponse(number, immediate));
                     if (_node.AdvancesCommitIndex(request))
