@@ -105,6 +105,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'A leader service of {{ or $labels.failover_election "an election" }} does not stop on {{ $labels.instance }}.'
+      - alert: KeySourceFails
+        expr: sum by (cluster, namespace, failover_cluster, failover_election) (failover_key_source_failing) > 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "Members that cannot read the keys of {{ $labels.failover_election }}: {{ $value }}." }
       - alert: CertificateEnds
         expr: failover_certificate_remaining_seconds < 0.1 * failover_certificate_lifetime_seconds
         labels: { severity: ticket }

@@ -72,4 +72,25 @@ public static class FailoverHealthChecksBuilderExtensions
         builder.Services.AddHostedService(services => services.GetRequiredService<VoterLinksCheck>());
         return builder.AddCheck<VoterLinksCheck>("failover-voter-links", tags: [OwnTag, "ready"]);
     }
+
+    /// <summary>
+    /// Adds <c>failover-key-sources</c> (tags <c>ready</c> and <c>failover</c>). It is unhealthy until each key source that was added with
+    /// <c>UseKeys</c> has been read successfully once. It then stays healthy.
+    /// </summary>
+    /// <remarks>
+    /// Use it if readiness paces a rollout, so that a replica that cannot read its keys does not replace one that serves them.
+    /// </remarks>
+    /// <param name="builder">The builder returned by <c>AddHealthChecks</c>.</param>
+    /// <example>
+    /// <code>
+    /// builder.Services.AddHealthChecks().AddFailover().AddFailoverKeySources();
+    /// </code>
+    /// </example>
+    public static IHealthChecksBuilder AddFailoverKeySources(this IHealthChecksBuilder builder)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+
+        builder.Services.AddHttpContextAccessor();
+        return builder.AddCheck<KeySourcesCheck>("failover-key-sources", tags: [OwnTag, "ready"]);
+    }
 }

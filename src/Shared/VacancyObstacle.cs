@@ -9,6 +9,9 @@ internal enum VacancyObstacle
     /// <summary>Promotions are paused.</summary>
     Pause,
 
+    /// <summary>A promotion request is open, but the leader service keeps failing, so an approval alone would not help.</summary>
+    FailingService,
+
     /// <summary>Every eligible candidate was rejected, or its request timed out.</summary>
     Rejection,
 

@@ -16,6 +16,11 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     /// <summary>The <see cref="CauseOf"/> of the elections, or null if the line combines several causes.</summary>
     public string? Cause { get; init; }
 
+    /// <summary>Names the first election whose leader service failed, with the error; null if there is none.</summary>
+    public string? Detail => Elections.FirstOrDefault(one => one.Cause == VacancyCause.ServiceFailed) is { WhyVacant: not null } failed
+        ? $"{ElectionNames.Display(failed.Name)}: {failed.WhyVacant}."
+        : null;
+
     /// <summary>The command that addresses the obstacle: <c>approve</c>, <c>resume</c> or <c>explain</c>.</summary>
     public string Command => Obstacle switch
     {
@@ -38,7 +43,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             .ToArray();
         var named = causes.Length <= MaxLines ? causes.Length : MaxLines - 1;
         List<VacancySummary> lines =
-            [.. causes[..named].Select(cause => Summarize(LastLeader(cause.First()), cause.Key, cause) with { Cause = cause.Key })];
+            [.. causes[..named].Select(cause => Summarize(SharedLeader(cause), cause.Key, cause) with { Cause = cause.Key })];
         if (causes[named..] is [_, ..] others)
         {
             lines.Add(Summarize(null, $"{others.Length} other causes", others.SelectMany(cause => cause)));
@@ -55,7 +60,17 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
         status.Members.Where(member => member.Drained is not null).Select(member => member.Name).ToHashSet();
 
     /// <summary>Describes the cause of one vacancy, for example <c>web1 crashed</c>.</summary>
-    public static string CauseOf(ElectionStatus election, IReadOnlySet<string> drained) =>
+    public static string CauseOf(ElectionStatus election, IReadOnlySet<string> drained) => election switch
+    {
+        { AwaitsKeySource: true } => $"The key source of {election.Group} is failing",
+        { ServiceKeepsFailing: true } => "A leader service keeps failing",
+        _ => DescribeLastLeader(election, drained),
+    };
+
+    private static string? SharedLeader(IEnumerable<ElectionStatus> elections) =>
+        elections.Select(LastLeader).Distinct().Take(2).ToArray() is [var only] ? only : null;
+
+    private static string DescribeLastLeader(ElectionStatus election, IReadOnlySet<string> drained) =>
         LastLeader(election) is not { } member ? VacancyText.WhileVacant(election.Cause) : election.Cause switch
         {
             VacancyCause.CrashConfirmed => $"{member} crashed",
@@ -81,6 +96,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
 
     private static VacancyObstacle ObstacleOf(ElectionStatus election) => election switch
     {
+        { Request.Candidate: not null, ServiceKeepsFailing: true } => VacancyObstacle.FailingService,
         { Request.Candidate: not null } => VacancyObstacle.Approval,
         { Pause: not null } => VacancyObstacle.Pause,
         _ when election.Candidates.All(candidate => candidate.Excluded is not null) => VacancyObstacle.NoCandidate,
@@ -97,6 +113,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
         {
             VacancyObstacle.Approval => $"{awaits} approval{ApprovalText.ProgressSuffix([.. elections.Select(one => one.Request!)])}",
             VacancyObstacle.Pause => $"{@is} paused",
+            VacancyObstacle.FailingService => $"{awaits} a fix and then approval",
             VacancyObstacle.Rejection => $"{has} only rejected candidates",
             VacancyObstacle.NoCandidate => $"{has} no eligible candidate",
             _ => $"{@is} choosing a leader",

@@ -44,6 +44,17 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             }
         }
 
+        var keySources = new List<KeySourceProblem>();
+        var groups = elections.Select(election => election.Group).ToHashSet();
+        foreach (var problem in status.KeySourceProblems)
+        {
+            // A group whose source has never worked, or whose list is empty, has no election to show that the caller may see it.
+            if (groups.Contains(problem.Group) || await access.SeesAsync(NameSyntax.AllOf(problem.Group)))
+            {
+                keySources.Add(problem);
+            }
+        }
+
         // Recomputed, because a member's own list is truncated and may contain only hidden elections.
         var led = elections.ToLookup(election => election.Leader?.Member, election => election.Name);
         return status with
@@ -51,6 +62,7 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             Elections = elections,
             PartitionSets = PartitionSetStatus.Summarize(elections),
             RejectedRegistrations = rejections,
+            KeySourceProblems = keySources,
             Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MaxLeadsListed)] })],
         };
     }

@@ -29,7 +29,7 @@ internal sealed record Overview
     [Description("Names the voters that are down, or null if none is.")]
     public required string? VoterWarning { get; init; }
 
-    [Description("Describes rejected registrations, and names that differ only in case.")]
+    [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]
     public required IReadOnlyList<string> RegistrationWarnings { get; init; }
 
     [Description("The totals of all elections that you may see, regardless of the filters.")]

@@ -34,6 +34,12 @@ internal static class KnownNames
             return [cause.Describe()];
         }
 
+        if ((FindKeySourceProblem(selector, status, KeySourceProblemKind.Failing)
+            ?? FindKeySourceProblem(selector, status, KeySourceProblemKind.Emptied)) is { } problem)
+        {
+            return [problem];
+        }
+
         var byKey = $"To name an election by its key, specify its group and {GroupKeyOption.Name}.";
         if (ElectionNames.Hint(typed, status.Elections.Select(election => election.Name)) is { } hint)
         {
@@ -47,6 +53,14 @@ internal static class KnownNames
 
         string[] names = [.. status.Elections.Select(item => item.Partition?.Set ?? item.Group ?? item.Name).Distinct()];
         return [Spelling.Suggest(typed, names, "election"), "To match part of a name, use * as a wildcard."];
+    }
+
+    /// <summary>Describes the first problem of this kind in a group that the names select as a whole, or returns null.</summary>
+    public static string? FindKeySourceProblem(ElectionSelector names, ClusterStatus status, KeySourceProblemKind kind)
+    {
+        var selected = status.KeySourceProblems.Where(problem =>
+            problem.Kind == kind && (names.MatchesName(problem.Group) || names.MatchesName(NameSyntax.AllOf(problem.Group))));
+        return KeySourceText.Combine(selected).Select(KeySourceText.Describe).FirstOrDefault();
     }
 
     /// <summary>Returns the cluster's spelling of a member's name. An unknown name is left for the cluster to reject.</summary>

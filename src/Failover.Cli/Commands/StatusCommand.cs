@@ -5,9 +5,9 @@ internal sealed class StatusCommand : CliCommand
     private readonly Option<bool> _check = new("--check")
     {
         Description =
-            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader or a " +
-            $"registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. " +
-            "With --name, only those elections are checked.",
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, a key source " +
+            $"fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the " +
+            "cluster. With --name, only those elections are checked.",
     };
 
     private readonly Option<bool> _checkVoters = new("--check-voters")
@@ -69,11 +69,16 @@ internal sealed class StatusCommand : CliCommand
             };
         }
 
-        // Checked first, because it may be the cause of a vacancy.
+        // These two are checked first, because they may be the cause of a vacancy.
         var names = _selector.NamesOf(call);
         if (call.Get(_check) && status.RejectedRegistrations.FirstOrDefault(one => Names(names, one)) is { } rejection)
         {
             throw new CliException(ExitCode.ConditionNotMet, rejection.Describe()) { Election = rejection.Name };
+        }
+
+        if (call.Get(_check) && KnownNames.FindKeySourceProblem(names, status, KeySourceProblemKind.Failing) is { } failure)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, failure);
         }
 
         if (call.Get(_check) && summary.FirstVacantByName is { } first)

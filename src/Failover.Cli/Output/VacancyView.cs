@@ -23,6 +23,11 @@ internal static class VacancyView
                 _ => ("See why", null),
             };
             printer.Line(Piece.Bad($"{cause.Text}."));
+            if (cause.Detail is { } detail)
+            {
+                printer.Line("  ", Piece.Warning(detail));
+            }
+
             selection = selection is null || cause.Count == 1 ? ShellWords.Quote(cause.Election) : selection;
             printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}"));
         }
@@ -50,6 +55,11 @@ internal static class VacancyView
                     $"; awaiting approval: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
                     $"candidate {request.Candidate?.Member ?? "none"}."));
 
+            if (election is { Cause: VacancyCause.ServiceFailed, WhyVacant: { } why })
+            {
+                printer.Line("  Cause: ", Piece.Warning($"{why}."));
+            }
+
             // A deleted key keeps its request, but has no candidate to approve.
             if (election is { Group: not null, Request.Candidate: null, NextStep: { } step })
             {
@@ -57,7 +67,8 @@ internal static class VacancyView
                 return;
             }
 
-            printer.Line("  Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
+            var purpose = election.ServiceKeepsFailing ? "After you have fixed the error" : "Review and decide";
+            printer.Line($"  {purpose}: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
             return;
         }
 

@@ -56,4 +56,7 @@ public interface IElectionGroups
     /// <param name="group">The name of the group.</param>
     /// <exception cref="ArgumentException">The group is unknown.</exception>
     IReadOnlyList<ICandidacy> GetJoined(string group);
+
+    /// <summary>Returns the groups whose key source this process has not yet read successfully, ordered by name.</summary>
+    IReadOnlyList<string> GetUnreadGroups() => [];
 }

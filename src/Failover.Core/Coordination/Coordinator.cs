@@ -215,6 +215,7 @@ internal sealed class Coordinator
                 Origin = hello.Origin,
                 HasPolicies = hello.HasPolicies,
                 ReadsRejections = hello.ReadsRejections,
+                ReadsKeySourceProblems = hello.ReadsKeySourceProblems,
                 MaxFormat = hello.MaxFormat,
                 ClusterAddress = address,
             };
@@ -288,6 +289,7 @@ internal sealed class Coordinator
                 term.Admission.Forget(session.Id);
                 term.Reports.Forget(session.Id);
                 term.Rejections.Forget(session.Id);
+                term.KeySources.Forget(session.Id);
                 term.Balancer.Forget(session.Id);
                 term.HandOvers.Forget(session.Id);
                 if (session.IsJoined)
@@ -324,6 +326,7 @@ internal sealed class Coordinator
 
         term.ReadIndex.StartIfNeeded();
         term.Rejections.Publish();
+        term.KeySources.Publish();
         term.Names.ReportPairs();
         if (term.InFlight is not null)
         {

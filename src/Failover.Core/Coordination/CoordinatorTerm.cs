@@ -25,6 +25,7 @@ internal sealed class CoordinatorTerm
         // Registrations and settings.
         Names = new NameConflicts(context, index);
         Rejections = new RegistrationRejections(context);
+        KeySources = new KeySourceReports(context);
         Reports = new MemberReports(context, Names, Rejections, Timers);
         Groups = new GroupCandidacies(context, Reports, Rejections, Candidates);
         Balancer = new Balancer(context, Candidates);
@@ -40,7 +41,7 @@ internal sealed class CoordinatorTerm
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Explainer = new ElectionExplainer(context, index, Candidates, Releases, Vacancies, Evidence);
+        Explainer = new ElectionExplainer(context, index, Candidates, Releases, Vacancies, Evidence, KeySources);
     }
 
     public TermContext Context { get; }
@@ -63,6 +64,8 @@ internal sealed class CoordinatorTerm
     public NameConflicts Names { get; }
 
     public RegistrationRejections Rejections { get; }
+
+    public KeySourceReports KeySources { get; }
 
     public MemberReports Reports { get; }
 

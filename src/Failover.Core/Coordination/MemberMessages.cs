@@ -125,6 +125,7 @@ internal static class MemberMessages
         var changed = link.RecordAcknowledgement(renewal.LastConfirmed, term.Candidates.AcknowledgementCutoff(link))
             || link.IsLeaving != renewal.Leaving;
         term.ReadIndex.Enqueue(link, renewal);
+        term.KeySources.Report(link.Id, renewal.KeySources);
         link.IsLeaving = renewal.Leaving;
         return term.Reports.ReportFitness(link.Id, renewal.Unfit) || changed;
     }

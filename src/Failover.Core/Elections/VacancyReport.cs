@@ -9,8 +9,11 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 {
     private const int MaxNamed = 5;
 
+    /// <summary>A service that ran for longer than this did not simply repeat its predecessor's failure.</summary>
+    private static readonly TimeSpan ShortTerm = TimeSpan.FromMinutes(5);
+
     /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
-    public static VacancyReport? Of(ClusterState state, ElectionState election)
+    public static VacancyReport? Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem>? keySources = null)
     {
         if (!election.IsVacant)
         {
@@ -18,8 +21,35 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         }
 
         var cause = DescribeCause(state, election);
-        var obstacle = FindObstacle(state, election);
-        return new VacancyReport($"{cause}; {obstacle.Description}{Forecast(election)}", obstacle.NextStep);
+        var obstacle = FindObstacle(state, election, keySources ?? []);
+        var forecast = HasServiceFailedRepeatedly(election)
+            ? "; the service keeps failing, so the next leader will probably fail as well unless the error is fixed first"
+            : "";
+        return new VacancyReport($"{cause}; {obstacle.Description}{forecast}", obstacle.NextStep);
+    }
+
+    /// <summary>Whether no running member has joined the election while a key source fails, so that its key may still be in use.</summary>
+    public static bool AwaitsKeySource(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources) =>
+        keySources.Count > 0
+        && election.IsVacant
+        && GroupRules.HasNoRunningCandidate(state, election)
+        && NeedsRemoval(election)
+        && KeySourceText.FailuresOf(NameSyntax.GroupOf(election.Name), keySources).Length > 0;
+
+    /// <summary>
+    /// Whether the election is vacant after several failures of its service, which probably have a common cause. The quarantines alone
+    /// would not show that, because the first may have ended before an operator approved the second leader.
+    /// </summary>
+    public static bool HasServiceFailedRepeatedly(ElectionState election)
+    {
+        if (!election.IsVacant)
+        {
+            return false;
+        }
+
+        var hasFailedAgain = election is { Cause: VacancyCause.ServiceFailed, Last: { Cause: VacancyCause.ServiceFailed } last }
+            && election.Since - last.At < ShortTerm;
+        return hasFailedAgain || election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1;
     }
 
     /// <summary>A leader may have been deposed because of another election, so this one's own records do not name the operator.</summary>
@@ -28,8 +58,15 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             ? $"{last.Leader.Member} was deposed by {deposal.Actor}{(deposal.Reason is null ? "" : $" ({deposal.Reason})")}"
             : DisplayText.Vacancy(election.Cause, election.Reason);
 
-    private static Obstacle FindObstacle(ClusterState state, ElectionState election)
+    private static Obstacle FindObstacle(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources)
     {
+        var explain = $"explain {election.Name}";
+        if (AwaitsKeySource(state, election, keySources))
+        {
+            var failures = KeySourceText.Locate(KeySourceText.FailuresOf(NameSyntax.GroupOf(election.Name), keySources));
+            return new Obstacle($"no running member has joined it, and the key source of its group is failing on {failures}", explain);
+        }
+
         if (GroupRules.HasNoRunningCandidate(state, election) && NeedsRemoval(election))
         {
             var kept = GroupRules.AwaitsOperator(election) ? ", and it is kept until an operator approves a leader or removes it" : "";
@@ -40,7 +77,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         if (election.Request is { } request)
         {
-            return new Obstacle($"request {request.Number} is awaiting approval", $"approve {election.Name}");
+            var step = HasServiceFailedRepeatedly(election) ? explain : $"approve {election.Name}";
+            return new Obstacle($"request {request.Number} is awaiting approval", step);
         }
 
         if (election.Pause is { } pause)
@@ -54,7 +92,6 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return new Obstacle("the next leader is being promoted", null);
         }
 
-        var explain = $"explain {election.Name}";
         string[] eligible = [.. election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null)];
         if (eligible.Length == 0)
         {
@@ -103,12 +140,6 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         bool Repeats(string? reason) => reason is not null && reason == election.Reason;
     }
-
-    /// <summary>A service that failed on several members probably has a common cause.</summary>
-    private static string Forecast(ElectionState election) =>
-        election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1
-            ? "; the service failed on several members, so the next one will probably fail as well"
-            : "";
 
     private sealed record Obstacle(string Description, string? NextStep);
 }

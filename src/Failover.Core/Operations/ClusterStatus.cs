@@ -64,6 +64,12 @@ public sealed record ClusterStatus
     /// </summary>
     public IReadOnlyList<RejectedRegistration> RejectedRegistrations { get; init => field = value ?? []; } = [];
 
+    /// <summary>
+    /// The problems that running members report about their key sources. At most 10 members are listed for each group and kind. Like
+    /// <see cref="RejectedRegistrations"/>, the list is empty for a moment after the coordinator changes.
+    /// </summary>
+    public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init => field = value ?? []; } = [];
+
     /// <summary>The number of the newest record of the audit trail.</summary>
     public required long AuditCount { get; init; }
 

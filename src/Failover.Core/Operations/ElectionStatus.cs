@@ -41,6 +41,14 @@ public sealed record ElectionStatus
     /// </summary>
     public string? NextStep { get; init; }
 
+    /// <summary>Whether the election is vacant because no running member has joined it, while its group's key source fails.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AwaitsKeySource { get; init; }
+
+    /// <summary>Whether the election is vacant after several failures of its leader service, so that the next will probably fail.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ServiceKeepsFailing { get; init; }
+
     /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset Since { get; init; }
 

@@ -63,6 +63,14 @@ internal static class CoreCodec
         {
             Complete(message, rejections.Items);
         }
+        else if (message is SessionMessage.KeySourceProblems problems)
+        {
+            Complete(message, problems.Items);
+        }
+        else if (message is SessionMessage.Renew { KeySources: { } reported })
+        {
+            Complete<SessionMessage, KeySourceProblem>(message, [.. reported]);
+        }
 
         if (message is SessionMessage.Leave leave)
         {

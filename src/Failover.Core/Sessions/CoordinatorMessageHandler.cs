@@ -16,6 +16,9 @@ internal sealed class CoordinatorMessageHandler(
     /// <summary>Whether the last reported list of rejected registrations had entries. A new handshake clears that list.</summary>
     private bool _hasRejections;
 
+    /// <summary>The same for the problems of key sources.</summary>
+    private bool _hasKeySourceProblems;
+
     public void Handle(int channelId, SessionMessage message, TimeSpan now)
     {
         switch (message)
@@ -36,6 +39,10 @@ internal sealed class CoordinatorMessageHandler(
             case SessionMessage.Rejections rejections:
                 _hasRejections = !rejections.Items.IsEmpty;
                 output(new SessionOutput.RejectionsChanged(rejections.Items));
+                break;
+            case SessionMessage.KeySourceProblems problems:
+                _hasKeySourceProblems = !problems.Items.IsEmpty;
+                output(new SessionOutput.KeySourceProblemsChanged(problems.Items));
                 break;
             case SessionMessage.Confirmed confirmed when channel.IsOpen:
                 OnConfirmed(confirmed.Number, now);
@@ -69,6 +76,12 @@ internal sealed class CoordinatorMessageHandler(
         {
             _hasRejections = false;
             output(new SessionOutput.RejectionsChanged([]));
+        }
+
+        if (_hasKeySourceProblems)
+        {
+            _hasKeySourceProblems = false;
+            output(new SessionOutput.KeySourceProblemsChanged([]));
         }
 
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.

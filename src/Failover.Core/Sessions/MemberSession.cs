@@ -147,6 +147,10 @@ internal sealed class MemberSession
     /// <inheritdoc cref="CandidacyReports.Declare" />
     public void Declare(string group, bool isComplete, TimeSpan now) => _candidacy.Declare(group, isComplete, now);
 
+    /// <inheritdoc cref="RenewalSender.SetKeySourceProblems" />
+    public void SetKeySourceProblems(string group, IEnumerable<KeySourceProblem> problems) =>
+        _renewals.SetKeySourceProblems(group, problems);
+
     /// <summary>Whether the last join or leave of a group's election is complete, or cannot proceed until there is a session.</summary>
     public bool IsSettled(string election)
     {

@@ -73,6 +73,7 @@ internal sealed record MemberSettings
             Origin = session.IsJoined ? state.Origin : null,
             HasPolicies = true,
             ReadsRejections = true,
+            ReadsKeySourceProblems = true,
             MaxFormat = DataFormat.Latest,
             ClusterAddress = ClusterAddress,
         };

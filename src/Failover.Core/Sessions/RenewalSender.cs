@@ -4,6 +4,8 @@ namespace Failover.Sessions;
 internal sealed class RenewalSender(
     MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, PositionReports positions, SessionShutdown shutdown)
 {
+    private KeySourceProblem[] _keySourceProblems = [];
+
     /// <summary>When the next periodic renewal is due, or null while the channel is not open.</summary>
     public TimeSpan? DueAt { get => channel.IsOpen ? field : null; private set; }
 
@@ -22,6 +24,10 @@ internal sealed class RenewalSender(
         }
     }
 
+    /// <summary>Replaces the problems of one group's key source, from the next renewal on.</summary>
+    public void SetKeySourceProblems(string group, IEnumerable<KeySourceProblem> problems) =>
+        _keySourceProblems = [.. _keySourceProblems.Where(problem => problem.Group != group), .. problems];
+
     public void Renew(TimeSpan now)
     {
         if (channel.IsOpen)
@@ -29,7 +35,10 @@ internal sealed class RenewalSender(
             DueAt = now + settings.Timing.RenewalInterval;
             positions.SendChanged();
             var isUrgent = !IsConfirmed || lease.HasRequests;
-            channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent));
+            channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent)
+            {
+                KeySources = _keySourceProblems.Length > 0 ? _keySourceProblems : null,
+            });
         }
     }
 }

@@ -19,6 +19,7 @@ namespace Failover.Sessions;
 [JsonDerivedType(typeof(Rejected), "notwelcome")]
 [JsonDerivedType(typeof(RegistrationRejected), "enrolment-rejected")]
 [JsonDerivedType(typeof(Rejections), "rejections")]
+[JsonDerivedType(typeof(KeySourceProblems), "key-source-problems")]
 [JsonDerivedType(typeof(Confirmed), "confirmed")]
 [JsonDerivedType(typeof(Release), "release")]
 [JsonDerivedType(typeof(CommandResponse), "answer")]
@@ -59,6 +60,9 @@ internal abstract record SessionMessage
 
         /// <summary>Whether the member supports <see cref="Rejections"/>. An earlier release would close the channel on it.</summary>
         public bool ReadsRejections { get; init; }
+
+        /// <summary>Whether the member supports <see cref="KeySourceProblems"/>. An earlier release would close the channel.</summary>
+        public bool ReadsKeySourceProblems { get; init; }
     }
 
     /// <summary>From a member, after the handshake and whenever it joins more: elections for which it is a candidate.</summary>
@@ -81,7 +85,12 @@ internal abstract record SessionMessage
     /// <param name="Unfit">Why the member is unhealthy, or null.</param>
     /// <param name="Leaving">Whether the member is shutting down.</param>
     /// <param name="Urgent">Whether a caller is waiting for the confirmation. Otherwise it may be batched with others.</param>
-    public sealed record Renew(long Number, long LastConfirmed, string? Unfit, bool Leaving, bool Urgent) : SessionMessage;
+    public sealed record Renew(long Number, long LastConfirmed, string? Unfit, bool Leaving, bool Urgent) : SessionMessage
+    {
+        /// <summary>The current problems of the member's key sources, or null if there are none. An earlier release ignores them.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<KeySourceProblem>? KeySources { get; init; }
+    }
 
     /// <summary>From a member: it has permanently stopped acting in this term.</summary>
     public sealed record Released(string Election, long Term, VacancyCause Cause, string? Reason, int QuarantineMs) : SessionMessage;
@@ -140,6 +149,9 @@ internal abstract record SessionMessage
 
     /// <summary>From the coordinator: a summary of all members' rejected registrations. It is empty when a channel opens.</summary>
     public sealed record Rejections(ImmutableArray<RejectedRegistration> Items) : SessionMessage;
+
+    /// <summary>From the coordinator: a summary of the problems of all members' key sources. It is empty when a channel opens.</summary>
+    public sealed record KeySourceProblems(ImmutableArray<KeySourceProblem> Items) : SessionMessage;
 
     /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;

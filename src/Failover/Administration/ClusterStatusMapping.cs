@@ -23,10 +23,11 @@ internal static class ClusterStatusMapping
         Outage? outage,
         SessionLease? lease,
         ICertificateValidity? certificates,
-        IReadOnlyList<RejectedRegistration> rejections)
+        IReadOnlyList<RejectedRegistration> rejections,
+        IReadOnlyList<KeySourceProblem> keySources)
     {
         var leaseRemaining = lease?.Remaining;
-        var elections = new LazyList<ElectionStatus>(() => ElectionStatusMapping.Elections(state));
+        var elections = new LazyList<ElectionStatus>(() => ElectionStatusMapping.Elections(state, keySources));
         return new ClusterStatus
         {
             ClusterId = settings.ClusterId,
@@ -43,6 +44,7 @@ internal static class ClusterStatusMapping
             Elections = elections,
             PartitionSets = new LazyList<PartitionSetStatus>(() => PartitionSetStatus.Summarize(elections)),
             RejectedRegistrations = rejections,
+            KeySourceProblems = keySources,
             AuditCount = state.Audit.Count,
             AuditHead = state.Audit.Head,
             CertificateBegins = certificates?.Begins,

@@ -47,7 +47,7 @@ internal sealed class FailoverOperations(
         ArgumentNullException.ThrowIfNull(name);
         var state = feed.State;
         return state.Elections.TryGetValue(name, out var election)
-            ? ElectionStatusMapping.Of(state, election) with { Outage = Outage }
+            ? ElectionStatusMapping.Of(state, election, feed.KeySourceProblems) with { Outage = Outage }
             : null;
     }
 
@@ -280,7 +280,15 @@ internal sealed class FailoverOperations(
         by.Reason is { } reason ? by with { Reason = PlainText.OneLine(reason) } : by;
 
     private ClusterStatus StatusOf(ClusterState state) => ClusterStatusMapping.Of(
-        state, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates, feed.Rejections);
+        state,
+        settings,
+        voters.Value,
+        feed.Coordinator,
+        feed.Outage,
+        lease.Value,
+        metrics.Certificates,
+        feed.Rejections,
+        feed.KeySourceProblems);
 
     private FieldProblem? FindProblem(OperatorCommand command)
     {

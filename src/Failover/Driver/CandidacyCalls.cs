@@ -1,4 +1,5 @@
 using Failover.Elections;
+using Failover.Operations;
 
 namespace Failover.Driver;
 
@@ -29,6 +30,7 @@ internal sealed class CandidacyCalls(DriverContext context)
         Forget,
         Declare,
         DeclareComplete,
+        ReportKeySource,
     }
 
     /// <summary>The calls that wait for the cluster. For the loop thread only.</summary>
@@ -46,6 +48,10 @@ internal sealed class CandidacyCalls(DriverContext context)
 
     /// <inheritdoc cref="Sessions.CandidacyReports.Declare" />
     public void Declare(string group, bool isComplete) => Enqueue(new Call(isComplete ? Kind.DeclareComplete : Kind.Declare, group));
+
+    /// <summary>Replaces the problems that this member reports about a group's key source.</summary>
+    public void ReportKeySource(string group, IReadOnlyList<KeySourceProblem> problems) =>
+        Enqueue(new Call(Kind.ReportKeySource, group) { Problems = problems });
 
     /// <summary>Starts passing calls. Called only after a successful start, because a retried start has a new session.</summary>
     public void Open(ElectionNotifier notifier)
@@ -175,6 +181,13 @@ internal sealed class CandidacyCalls(DriverContext context)
                 }
 
                 break;
+            case Kind.ReportKeySource:
+                foreach (var call in batch)
+                {
+                    context.Session.SetKeySourceProblems(call.Name, call.Problems);
+                }
+
+                break;
         }
     }
 
@@ -188,6 +201,8 @@ internal sealed class CandidacyCalls(DriverContext context)
 
     private sealed record Call(Kind Kind, string Name, Registration? Registration = null, IElectionObserver? Observer = null)
     {
+        public IReadOnlyList<KeySourceProblem> Problems { get; init; } = [];
+
         public TaskCompletionSource<JoinResult> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

@@ -81,6 +81,10 @@ internal sealed class SessionRole(
                 context.Feed.Rejections = rejections.Items;
                 context.Feed.Signal();
                 break;
+            case SessionOutput.KeySourceProblemsChanged problems:
+                context.Feed.KeySourceProblems = problems.Items;
+                context.Feed.Signal();
+                break;
             case SessionOutput.Stopped:
                 _stopped.TrySetResult();
                 break;

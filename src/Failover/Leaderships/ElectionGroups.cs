@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Failover.Configuration;
 using Failover.Coordination.Members;
 using Failover.Diagnostics;
@@ -16,6 +17,7 @@ namespace Failover.Leaderships;
 /// </remarks>
 internal sealed class ElectionGroups(
     ClusterSettings settings,
+    FailoverRegistrations registrations,
     DriverContext driver,
     ElectionRegistry registry,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
@@ -29,6 +31,9 @@ internal sealed class ElectionGroups(
 
     /// <summary>The latest candidacy of each election, by name. It may be leaving.</summary>
     private readonly Dictionary<string, JoinedElection> _latest = [];
+
+    /// <summary>The groups whose key source has been read. It needs no lock, so that a health check never waits for a long list.</summary>
+    private readonly ConcurrentDictionary<string, bool> _readGroups = [];
 
     /// <summary>The number of candidacies in <see cref="_latest"/> that have not begun to leave.</summary>
     private int _joinedCount;
@@ -119,7 +124,12 @@ internal sealed class ElectionGroups(
                 Set(group, keys, isComplete);
             }
         });
+        _readGroups[group] = true;
     }
+
+    /// <inheritdoc />
+    public IReadOnlyList<string> GetUnreadGroups() =>
+        [.. registrations.KeySources.Keys.Where(group => !_readGroups.ContainsKey(group)).Order(StringComparer.Ordinal)];
 
     /// <inheritdoc />
     public ICandidacy? Find(string group, string key) => Find(new ElectionKey(FindGroup(group), key).Election);

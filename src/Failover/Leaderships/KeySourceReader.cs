@@ -1,5 +1,7 @@
 using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Elections;
 using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -8,12 +10,21 @@ namespace Failover.Leaderships;
 
 /// <summary>Reads one group's key source periodically, and applies each successful read. A failed read changes nothing.</summary>
 internal sealed class KeySourceReader(
-    KeySourceUse use, ElectionGroups groups, IServiceScopeFactory scopes, FailoverMetrics metrics, TimeProvider time, ILogger logger)
+    KeySourceUse use,
+    ElectionGroups groups,
+    DriverContext driver,
+    IServiceScopeFactory scopes,
+    FailoverMetrics metrics,
+    TimeProvider time,
+    ILogger logger)
 {
     private const int MaxShownKeyLength = 40;
 
     /// <summary>How long a cancelled read may take to end before it is logged as hung.</summary>
     private static readonly TimeSpan CancellationGrace = TimeSpan.FromSeconds(5);
+
+    private readonly KeySourceHealth _health =
+        new(driver.Self, use.Group, time, problems => driver.Candidacies.ReportKeySource(use.Group, problems));
 
     /// <summary>The keys of the last successful read.</summary>
     private HashSet<ElectionKey> _keys = [];
@@ -22,6 +33,7 @@ internal sealed class KeySourceReader(
     private string?[] _read = [];
     private string _lastInvalidKeys = "";
     private int _failures;
+    private bool _hasHadKeys;
 
     private string Source => use.Type.Name;
 
@@ -52,12 +64,27 @@ internal sealed class KeySourceReader(
 
     private async Task SynchronizeAsync(CancellationToken stopping)
     {
-        var read = await ReadAsync(stopping).ConfigureAwait(false);
+        try
+        {
+            Apply(await ReadAsync(stopping).ConfigureAwait(false));
+        }
+        catch (Exception error) when (!stopping.IsCancellationRequested)
+        {
+            // Not in OnFailure, which may receive a substitute of another type.
+            _health.RecordFailure(error.GetType());
+            throw;
+        }
+    }
+
+    private void Apply(string?[] read)
+    {
         var keys = read.SequenceEqual(_read) ? _keys : Validate(read);
         groups.ApplyKeys(use.Group, keys, isComplete: !use.Options.KeysDifferByMember);
 
         var (previous, hadFailed) = (_keys, _failures > 0);
         (_read, _keys, _failures) = (read, keys, 0);
+        _hasHadKeys |= keys.Count > 0;
+        _health.RecordRead(keys.Count, _hasHadKeys || use.Options.KeysDifferByMember ? previous.Count : CountKeysOfCluster());
         metrics.KeySourceChanged(use.Group, isFailing: false);
         if (hadFailed)
         {
@@ -70,6 +97,15 @@ internal sealed class KeySourceReader(
             logger.MostKeysDropped(use.Group, Source, dropped, previous.Count);
         }
     }
+
+    /// <summary>
+    /// A process that starts with an empty list retires the keys of its predecessors, so those count as its previous list. Elections that
+    /// an operator keeps do not, or a restart could not confirm an empty list.
+    /// </summary>
+    private int CountKeysOfCluster() => driver.Feed.State.Elections.Values.Count(election =>
+        election is { IsAbandoned: false, Pause: null, IsPolicySetByOperator: false }
+        && NameSyntax.GroupOf(election.Name) == use.Group
+        && !GroupRules.AwaitsOperator(election));
 
     private async Task<string?[]> ReadAsync(CancellationToken stopping)
     {
@@ -127,6 +163,7 @@ internal sealed class KeySourceReader(
 
     private void OnHang()
     {
+        _health.RecordFailure(typeof(TimeoutException));
         metrics.KeySourceChanged(use.Group, isFailing: true);
         logger.KeySourceHung(use.Group, Source, use.Options.Timeout.TotalSeconds, _keys.Count);
     }

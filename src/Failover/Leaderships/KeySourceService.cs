@@ -11,6 +11,7 @@ namespace Failover.Leaderships;
 internal sealed class KeySourceService(
     FailoverRegistrations registrations,
     ElectionGroups groups,
+    DriverContext driver,
     HostStart start,
     IServiceScopeFactory scopes,
     FailoverMetrics metrics,
@@ -23,7 +24,8 @@ internal sealed class KeySourceService(
         // Like a leader service, a source may rely on the other hosted services, such as one that migrates its database.
         await start.Ended.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var logger = loggers.CreateLogger(LogCategories.ElectionGroups);
-        var readers = registrations.KeySources.Values.Select(use => new KeySourceReader(use, groups, scopes, metrics, time, logger));
+        var readers = registrations.KeySources.Values
+            .Select(use => new KeySourceReader(use, groups, driver, scopes, metrics, time, logger));
         await Task.WhenAll(readers.Select(reader => reader.RunAsync(stoppingToken))).ConfigureAwait(false);
     }
 }

@@ -34,6 +34,13 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     } = [];
 
+    /// <inheritdoc cref="ClusterStatus.KeySourceProblems"/>
+    public IReadOnlyList<KeySourceProblem> KeySourceProblems
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = [];
+
     /// <inheritdoc cref="VoterLinks.FindMissing"/>
     public Func<IReadOnlyDictionary<string, IReadOnlyList<string>>> FindMissingLinks
     {

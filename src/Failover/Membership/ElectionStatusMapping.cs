@@ -8,15 +8,15 @@ namespace Failover.Membership;
 internal static class ElectionStatusMapping
 {
     /// <summary>The status of every election in the state.</summary>
-    public static IReadOnlyList<ElectionStatus> Elections(ClusterState state) =>
-        [.. state.Elections.Values.Select(election => Of(state, election))];
+    public static IReadOnlyList<ElectionStatus> Elections(ClusterState state, IReadOnlyList<KeySourceProblem>? keySources = null) =>
+        [.. state.Elections.Values.Select(election => Of(state, election, keySources ?? []))];
 
     public static IReadOnlyDictionary<string, string> LabelsOf(SessionState? session) =>
         session?.Labels ?? System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
 
-    public static ElectionStatus Of(ClusterState state, ElectionState election)
+    public static ElectionStatus Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources)
     {
-        var vacancy = VacancyReport.Of(state, election);
+        var vacancy = VacancyReport.Of(state, election, keySources);
         var configured = ConfiguredPolicy.Of(state, election);
         return new ElectionStatus
         {
@@ -24,6 +24,8 @@ internal static class ElectionStatusMapping
             Partition = state.FindPartition(election.Name),
             WhyVacant = vacancy?.Why,
             NextStep = vacancy?.NextStep,
+            AwaitsKeySource = VacancyReport.AwaitsKeySource(state, election, keySources),
+            ServiceKeepsFailing = VacancyReport.HasServiceFailedRepeatedly(election),
             Term = election.Term,
             Leader = election.Leader is { } leader
                 ? new LeaderInfo(leader.Member, leader.Incarnation, state.Find(leader)?.Address, LabelsOf(state.Find(leader)))

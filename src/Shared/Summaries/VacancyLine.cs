@@ -8,6 +8,9 @@ internal sealed record VacancyLine
     [Description("For example 'web1 crashed; 400 elections await approval'.")]
     public required string Text { get; init; }
 
+    [Description("The first election whose leader service failed, with the error, or null.")]
+    public string? Detail { get; init; }
+
     [Description("The 'vacancy' of the line's elections, or null if the line combines the causes that the other lines do not name.")]
     public required string? Vacancy { get; init; }
 
@@ -26,6 +29,7 @@ internal sealed record VacancyLine
     public static VacancyLine Of(VacancySummary summary) => new()
     {
         Text = summary.Text,
+        Detail = summary.Detail,
         Vacancy = summary.Cause,
         Member = summary.Member,
         Command = summary.Command,

@@ -24,6 +24,8 @@ public sealed class TeamTests : IAsyncLifetime
         _host = await Teams.StartAsync();
         _host.Operations.Record("one", "two", "three", "four", "five", "six");
         _host.Operations.Change(status => status with { RejectedRegistrations = [new("n1", Hidden, "its count differs")] });
+        var problem = new KeySourceProblem { Member = "n1", Group = Hidden, Kind = KeySourceProblemKind.Emptied, Since = default };
+        _host.Operations.Change(status => status with { KeySourceProblems = [problem] });
     }
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();

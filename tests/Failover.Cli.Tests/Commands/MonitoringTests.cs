@@ -36,6 +36,23 @@ public sealed class MonitoringTests
             $"w1 is not a candidate of {name}: rename it.", (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("status", KeySourceProblemKind.Failing, 0)]
+    [InlineData("status --check", KeySourceProblemKind.Failing, 5)]
+    [InlineData("status --check", KeySourceProblemKind.Emptied, 0)]
+    [InlineData("status --check --name dispatcher", KeySourceProblemKind.Failing, 0)]
+    [InlineData("status --check --name tenant", KeySourceProblemKind.Failing, 1)]
+    public async Task A_problem_of_a_key_source_is_shown_and_a_failure_fails_the_check(
+        string command, KeySourceProblemKind kind, int exitCode)
+    {
+        var problem = new KeySourceProblem { Member = "w1", Group = "tenant", Kind = kind, Since = DateTimeOffset.UnixEpoch };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { KeySourceProblems = [problem] });
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(command.Split(' ')));
+        Assert.Contains("The key source of group tenant", (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_connected_member_is_preferred_to_a_partitioned_one()
     {

@@ -35,6 +35,8 @@ internal sealed class FakeCluster
 
     public IReadOnlyList<RejectedRegistration> Rejections { get; set; } = [];
 
+    public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init; } = [];
+
     public ClusterStatus Status => new()
     {
         ClusterId = "shop",
@@ -46,6 +48,7 @@ internal sealed class FakeCluster
         Members = Members,
         Elections = [Election],
         RejectedRegistrations = Rejections,
+        KeySourceProblems = KeySourceProblems,
         AuditCount = _audit.Count,
         AuditHead = _audit.Head,
     };

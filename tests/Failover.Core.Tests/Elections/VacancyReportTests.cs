@@ -48,8 +48,22 @@ public sealed class VacancyReportTests
 
         state.Lead("b").Apply(new Command.Vacate("e", 2, VacancyCause.ServiceFailed, Reason, 30_000));
 
-        AssertReport(state, "the next one will probably fail as well", "explain e");
+        AssertReport(state, "the next leader will probably fail as well", "explain e");
         Assert.Equal(Reason, state.Election.Quarantined["b"].Reason);
+    }
+
+    [Fact]
+    public void Approval_is_not_advised_after_a_second_failure_even_if_the_first_quarantine_has_ended()
+    {
+        var log = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.ServiceFailed, "no schema", 0));
+        var request = WithOpenRequest(Approved()).Request;
+        Assert.Equal("approve e", VacancyReport.Of(log.State, log.Election with { Request = request })!.NextStep);
+
+        log.Lead("b").Apply(new Command.Vacate("e", 2, VacancyCause.ServiceFailed, "no schema", 0));
+        var election = log.Election with { Request = request };
+
+        Assert.Equal("explain e", VacancyReport.Of(log.State, election)!.NextStep);
+        Assert.Equal("approve e", VacancyReport.Of(log.State, election with { Since = election.Since.AddDays(1) })!.NextStep);
     }
 
     [Fact]

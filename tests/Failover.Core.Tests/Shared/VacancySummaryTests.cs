@@ -37,6 +37,36 @@ public sealed class VacancySummaryTests
         Assert.Equal($"{expected}; 1 election awaits approval", Assert.Single(VacancySummary.Of(Status(election))).Text);
     }
 
+    [Theory]
+    [InlineData(false, "web1's leader service failed; 1 election awaits approval", "approve")]
+    [InlineData(true, "A leader service keeps failing; 1 election awaits a fix and then approval", "explain")]
+    public void A_failed_service_is_shown_with_its_key_and_error(bool keepsFailing, string text, string command)
+    {
+        var election = Requested with
+        {
+            Name = "tenant~_41cme",
+            Cause = VacancyCause.ServiceFailed,
+            WhyVacant = "leader service Worker failed: no schema",
+            ServiceKeepsFailing = keepsFailing,
+        };
+
+        var line = Assert.Single(VacancySummary.Of(Status(election)));
+
+        Assert.Equal((text, command), (line.Text, line.Command));
+        Assert.Equal("tenant[\"Acme\"]: leader service Worker failed: no schema.", line.Detail);
+    }
+
+    [Fact]
+    public void A_failing_key_source_is_the_cause_regardless_of_the_last_leaders()
+    {
+        var line = Assert.Single(VacancySummary.Of(Status(Unjoined("web1"), Unjoined("web2"))));
+
+        Assert.Equal((null, "The key source of tenant is failing; 2 elections have no eligible candidate"), (line.Member, line.Text));
+
+        static ElectionStatus Unjoined(string leader) =>
+            Vacancy(leader) with { Name = "tenant~a", Candidates = [], AwaitsKeySource = true };
+    }
+
     [Fact]
     public void A_drain_is_named()
     {

@@ -44,6 +44,12 @@ internal sealed class CoreCluster
     /// <summary>The rejected registrations in the status of each member that has received a summary.</summary>
     public Dictionary<string, IReadOnlyList<RejectedRegistration>> Summaries { get; } = [];
 
+    /// <summary>The problems of key sources in the status of each member that has received a summary.</summary>
+    public Dictionary<string, IReadOnlyList<KeySourceProblem>> KeySourceProblems { get; } = [];
+
+    /// <summary>The latest explanation that any member has received.</summary>
+    public Explanation? Explanation { get; private set; }
+
     /// <summary>Every warning that a coordinator, or a member whose handshake is rejected, would log.</summary>
     public List<string> Warnings { get; } = [];
 
@@ -168,7 +174,8 @@ internal sealed class CoreCluster
                 node.Session.Connected(Voter, node.Channel = ++_lastId, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
-                _coordinator.Received(send.Channel, hello with { MaxFormat = OutdatedFormat, ReadsRejections = false }, _now);
+                var outdated = hello with { MaxFormat = OutdatedFormat, ReadsRejections = false, ReadsKeySourceProblems = false };
+                _coordinator.Received(send.Channel, outdated, _now);
                 break;
             case SessionOutput.Send send:
                 _coordinator.Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);
@@ -197,6 +204,12 @@ internal sealed class CoreCluster
                 break;
             case SessionOutput.RejectionsChanged summary:
                 Summaries[node.Settings.Member] = summary.Items;
+                break;
+            case SessionOutput.KeySourceProblemsChanged problems:
+                KeySourceProblems[node.Settings.Member] = problems.Items;
+                break;
+            case SessionOutput.Explained explained:
+                Explanation = explained.Explanation;
                 break;
             case SessionOutput.Rejected rejected:
                 Warnings.Add(rejected.Reason);

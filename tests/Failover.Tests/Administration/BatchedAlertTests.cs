@@ -29,8 +29,36 @@ public sealed class BatchedAlertTests
 
         _scene.Lead("orders.3");
         var resolution = Assert.Single(_scene.Until(91));
-        Assert.Equal((Alert.LeadsAgain, "orders: 4 of 4 led; n2 4."), (resolution.Event, resolution.Text));
+        Assert.Equal(Alert.LeadsAgain, resolution.Event);
+        Assert.Equal("orders: 4 of 4 led; n2 4. Led again: orders.1, orders.2, orders.3.", resolution.Text);
         Assert.Equal([alert.Id], resolution.Ends);
+    }
+
+    [Fact]
+    public void A_resolution_names_its_keys_and_what_became_of_them()
+    {
+        _scene.Crash("tenant~_41cme", "tenant~gone");
+        var alert = Assert.Single(_scene.Until(30));
+
+        _scene.Remove("tenant~gone");
+        Assert.Empty(_scene.Until(31));
+        _scene.Lead("tenant~_41cme");
+
+        var resolution = Assert.Single(_scene.Until(32));
+        Assert.EndsWith(" Led again: tenant[\"Acme\"]. Removed: tenant~gone.", resolution.Text, StringComparison.Ordinal);
+        Assert.Equal(alert.Elections, resolution.Elections);
+        Assert.Equal(2, resolution.Count);
+    }
+
+    [Fact]
+    public void A_failed_service_is_reported_with_the_command_that_shows_its_error()
+    {
+        _scene.Vacate(VacancyCause.ServiceFailed, "Password=secret", "tenant~acme");
+
+        var alert = Assert.Single(_scene.Until(30));
+
+        Assert.EndsWith("tenant~acme. To see the error, run: failover explain tenant~acme", alert.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", alert.Text, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -72,6 +72,25 @@ public sealed class KeySourceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_group_is_unread_until_its_first_successful_read()
+    {
+        var groups = _harness.Services.GetRequiredService<IElectionGroups>();
+        _harness.Start.End();
+        await _harness.Logs.WaitForAsync(1440);
+        Assert.Equal([Tenant], groups.GetUnreadGroups());
+
+        _store.Return();
+        await _harness.Time.PassAsync(TimeSpan.FromSeconds(1));
+        await _harness.Time.WaitForTimerAsync(Interval);
+        Assert.Empty(groups.GetUnreadGroups());
+
+        _store.Read = _ => throw new IOException("no database");
+        _harness.Time.Advance(Interval);
+        await _harness.Logs.WaitForAsync(1440, "no database");
+        Assert.Empty(groups.GetUnreadGroups());
+    }
+
+    [Fact]
     public async Task A_read_that_times_out_is_cancelled_and_fails()
     {
         await StartWithAsync("a");

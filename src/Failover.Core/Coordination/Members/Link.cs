@@ -34,6 +34,12 @@ internal sealed class Link(int channel, SessionState session)
     /// <summary>The summary of rejected registrations that the member has.</summary>
     public ImmutableArray<RejectedRegistration> SentRejections { get; set; } = [];
 
+    /// <summary>See <see cref="SessionMessage.Hello.ReadsKeySourceProblems"/>.</summary>
+    public bool ReadsKeySourceProblems { get; init; }
+
+    /// <summary>The summary of the key sources' problems that the member has.</summary>
+    public ImmutableArray<KeySourceProblem> SentKeySourceProblems { get; set; } = [];
+
     /// <summary>The latest <see cref="DataFormat"/> that the member supports.</summary>
     public int MaxFormat { get => Math.Max(field, DataFormat.WithVoterSet); init; }
 

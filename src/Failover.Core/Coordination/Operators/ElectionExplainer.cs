@@ -15,7 +15,8 @@ internal sealed class ElectionExplainer(
     CandidateTracker candidates,
     LeadershipReleases releases,
     VacancyFilling vacancies,
-    VacancyEvidence evidence)
+    VacancyEvidence evidence,
+    KeySourceReports keySources)
 {
     /// <summary>
     /// Handles a query. A member may apply an entry before the coordinator does, so the query waits for that entry to avoid a stale
@@ -65,7 +66,7 @@ internal sealed class ElectionExplainer(
             Term = election.Term,
             Summary = Summarize(election),
             Details = [.. Details(election, ranking)],
-            NextStep = VacancyReport.Of(context.State, election)?.NextStep,
+            NextStep = VacancyReport.Of(context.State, election, keySources.Summary)?.NextStep,
             GapMs = releases.GapBefore(election)?.TotalMilliseconds,
             Candidates = ranking.Report(context.State, election, candidates),
         };
@@ -80,12 +81,26 @@ internal sealed class ElectionExplainer(
                 + $"it was promoted{how} to fill the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";
         }
 
-        var why = DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted";
+        var why = VacancyReport.AwaitsKeySource(context.State, election, keySources.Summary)
+            ? "no running member has joined it, and the key source of its group is failing"
+            : DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted";
         return $"No leader after term {election.Term} ({DisplayText.Vacancy(election.Cause, election.Reason)}): {why}.";
     }
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
     {
+        if (KeySourceText.FailuresOf(NameSyntax.GroupOf(election.Name), keySources.Summary) is [_, ..] failures)
+        {
+            yield return KeySourceText.Describe(failures);
+        }
+
+        if (VacancyReport.HasServiceFailedRepeatedly(election))
+        {
+            var then = election.Request is null ? "" : $" Then run 'failover approve {election.Name}'.";
+            yield return "The service keeps failing, so the next leader will probably fail as well. "
+                + $"Fix the error that the log of {election.Last?.Leader.Member} shows as event 1202.{then}";
+        }
+
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
             ? "Its policy promotes the best candidate automatically."
             : $"Its policy is {election.Policy.Name}, with {CountText.Of(election.Policy.Approvals, "approval")}.";

@@ -19,6 +19,10 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string VoterUp = "voter-up";
     public const string RegistrationRejected = "registration-rejected";
     public const string RegistrationResolved = "registration-resolved";
+    public const string KeySourceFailing = "key-source-failing";
+    public const string KeySourceResolved = "key-source-resolved";
+    public const string KeyListEmpty = "key-list-empty";
+    public const string KeyListResolved = "key-list-resolved";
     public const string Test = "test";
 
     /// <summary>The voter that the event is about, or null.</summary>

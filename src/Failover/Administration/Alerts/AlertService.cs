@@ -34,6 +34,7 @@ internal sealed class AlertService(
         var watch = new AlertWatch(alerts.NobodyLeadsFor);
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
+        var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);
         var began = time.GetTimestamp();
         var watching = new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }.RunAsync(stoppingToken);
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
@@ -45,7 +46,8 @@ internal sealed class AlertService(
             var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
             foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
                 .Concat(voters.Evaluate(status, state, now))
-                .Concat(registrations.Evaluate(status, state, now)))
+                .Concat(registrations.Evaluate(status, state, now))
+                .Concat(keySources.Evaluate(status, state, now)))
             {
                 foreach (var delivery in deliveries)
                 {

@@ -23,10 +23,11 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         var first = notice.Stages[0];
         if (!notice.IsBatch)
         {
-            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(first.Election));
+            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(first.Election) + Advise(notice.Stages));
         }
 
-        return Create(notice.Id, first.Event, notice.Subject, $"{DescribeSet(notice.Subject)} {DescribeBatch(notice.Stages)}") with
+        var text = $"{DescribeSet(notice.Subject)} {DescribeBatch(notice.Stages)}{Advise(notice.Stages)}";
+        return Create(notice.Id, first.Event, notice.Subject, text) with
         {
             Count = notice.Stages.Count,
             Elections = [.. notice.Stages.Take(MaxListed).Select(stage => stage.Election.Name)],
@@ -37,8 +38,20 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     public Alert CreateResolution(IReadOnlyList<VacancyNotice> ended)
     {
         var first = ended[0];
-        var text = first.IsBatch ? DescribeEndInSet(first.Subject) : DescribeEnd(first.Subject);
-        return Create($"{first.Id}-over", Alert.LeadsAgain, first.Subject, text) with { Ends = [.. ended.Select(notice => notice.Id)] };
+        var id = $"{first.Id}-over";
+        string[] ends = [.. ended.Select(notice => notice.Id)];
+        if (!first.IsBatch)
+        {
+            return Create(id, Alert.LeadsAgain, first.Subject, DescribeEnd(first.Subject)) with { Ends = ends };
+        }
+
+        string[] elections = [.. ended.SelectMany(notice => notice.Elections).Distinct().Order(StringComparer.Ordinal)];
+        return Create(id, Alert.LeadsAgain, first.Subject, DescribeEndInSet(first.Subject, elections)) with
+        {
+            Count = elections.Length,
+            Elections = [.. elections.Take(MaxListed)],
+            Ends = ends,
+        };
     }
 
     private Alert Create(string id, string alertEvent, string subject, string text) =>
@@ -73,10 +86,25 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             Alert.RequestEscalated => $"Promotion is still undecided for {count}",
             _ => $"No leader for at least {ConfigurationProblems.Show(delay)} in {count}",
         };
-        var causes = string.Join("; ", stages.Select(stage => VacancyText.WhileVacant(stage.Election.Cause)).Distinct());
-        var names = string.Join(", ", stages.Take(MaxNamed).Select(stage => NameOf(stage.Election)));
-        var others = stages.Count > MaxNamed ? $" and {stages.Count - MaxNamed} more" : "";
-        return $"{problem} ({causes}): {names}{others}.";
+        var causes = string.Join("; ", stages.Select(stage => DescribeCause(stage.Election)).Distinct());
+        return $"{problem} ({causes}): {List([.. stages.Select(stage => stage.Election.Name)])}.";
+    }
+
+    private string DescribeCause(ElectionState election) => VacancyReport.AwaitsKeySource(state, election, status.KeySourceProblems)
+        ? "the key source is failing"
+        : VacancyText.WhileVacant(election.Cause);
+
+    /// <summary>Refers to the error of a failed service without quoting it, because its message may contain a secret.</summary>
+    private static string Advise(List<VacancyStage> stages)
+    {
+        if (stages.Find(stage => VacancyReport.HasServiceFailedRepeatedly(stage.Election)) is { } repeated)
+        {
+            return $" The service keeps failing, so fix its error first: failover explain {repeated.Election.Name}";
+        }
+
+        return stages.Find(stage => stage.Election.Cause == VacancyCause.ServiceFailed) is { } failed
+            ? $" To see the error, run: failover explain {failed.Election.Name}"
+            : "";
     }
 
     private string DescribeEnd(string name) => state.Elections.GetValueOrDefault(name) switch
@@ -86,13 +114,29 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         _ => $"The reported vacancy of {name} has ended, but another has begun.",
     };
 
-    private string DescribeEndInSet(string name) => _sets.Value.TryGetValue(name, out var set) && set.Led < set.Count
-        ? $"{DescribeSet(name)} The vacancies of an earlier notification have ended, but others remain."
-        : DescribeSet(name);
+    private string DescribeEndInSet(string name, string[] elections)
+    {
+        var outcomes = elections.GroupBy(DescribeOutcome).Select(alike => $" {alike.Key}: {List([.. alike])}.");
+        var others = _sets.Value.TryGetValue(name, out var set) && set.Led < set.Count
+            ? " The vacancies of an earlier notification have ended, but others remain."
+            : "";
+        return $"{DescribeSet(name)}{string.Concat(outcomes)}{others}";
+    }
+
+    private string DescribeOutcome(string election) => state.Elections.GetValueOrDefault(election) switch
+    {
+        null => "Removed",
+        { IsVacant: false } => "Led again",
+        _ => "Led briefly, and vacant again",
+    };
+
+    private static string List(string[] elections) =>
+        string.Join(", ", elections.Take(MaxNamed).Select(NameOf))
+        + (elections.Length > MaxNamed ? $" and {elections.Length - MaxNamed} more" : "");
 
     /// <summary>Shows a key with its markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
-    private static string NameOf(ElectionState election) =>
-        Markup().Replace(ElectionNames.Display(election.Name), match => $"\\u{{{(int)match.Value[0]:x2}}}");
+    private static string NameOf(string election) =>
+        Markup().Replace(ElectionNames.Display(election), match => $"\\u{{{(int)match.Value[0]:x2}}}");
 
     /// <summary>What a chat service would turn into a mention or a link, or Windows would interpret in a batch file's argument.</summary>
     [GeneratedRegex(@"[<>%&|^]|\](?=.)|(?<![A-Za-z0-9])@|@(?=everyone|here)", RegexOptions.CultureInvariant)]

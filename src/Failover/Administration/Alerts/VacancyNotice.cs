@@ -10,6 +10,7 @@ internal sealed class VacancyNotice
     public VacancyNotice(string cluster, List<VacancyStage> stages, TimeSpan dueAt)
     {
         Stages = stages;
+        Elections = [.. stages.Select(stage => stage.Election.Name)];
         DueAt = dueAt;
         Subject = stages[0].Vacancy.Subject;
         IsBatch = Subject != stages[0].Election.Name;
@@ -25,6 +26,9 @@ internal sealed class VacancyNotice
 
     /// <summary>The stages that the notice covers. Once it is reported, only those whose vacancy continues.</summary>
     public List<VacancyStage> Stages { get; }
+
+    /// <summary>The names of all elections that the notice covers, for its resolution.</summary>
+    public IReadOnlyList<string> Elections { get; }
 
     public TimeSpan DueAt { get; }
 

@@ -10,7 +10,9 @@ const LABELS = { approve: 'Approve', resume: 'Resume', explain: 'Explain' };
 
 /** The lines. A cluster's only election is already expanded, with its cause and its actions. */
 export const vacancyLines = ({ vacancies, totals }) => (totals.elections === 1 ? [] : vacancies.map(line =>
-  h('li', { 'data-key': `cause:${line.vacancy}` }, h('strong', null, bdi(line.text)), button(line))));
+  h('li', { 'data-key': `cause:${line.vacancy}` },
+    h('div', null, h('strong', null, bdi(line.text)), line.detail ? h('p', null, bdi(line.detail)) : null),
+    button(line))));
 
 function button({ command, count, election, vacancy }) {
   if (command === 'explain') {
