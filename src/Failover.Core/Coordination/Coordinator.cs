@@ -144,6 +144,16 @@ internal sealed class Coordinator
     /// <summary>Call this with each round trip for as long as a Raft election would be slow.</summary>
     public void PostponeStepDown(TimeSpan now) => _stepDown.Postpone(now);
 
+    /// <summary>
+    /// Whether this coordinator should resign, because its thread pool is starved, an open session has no channel, and the other voters
+    /// could elect a successor.
+    /// </summary>
+    /// <param name="own">The state of this member's thread pool.</param>
+    /// <param name="hasRaftChannel">Whether the Raft channel to a voter is open, which shows that the voter has not crashed.</param>
+    /// <param name="now">The current time.</param>
+    public bool NeedsSuccessor(ThreadPoolReport own, Func<string, bool> hasRaftChannel, TimeSpan now) =>
+        At(now) is { } term && term.Starvation.NeedsSuccessor(own, hasRaftChannel);
+
     /// <summary>Handles the success or failure of a Raft round trip.</summary>
     public void RoundTripEnded(long id, bool succeeded, TimeSpan now)
     {
@@ -287,6 +297,7 @@ internal sealed class Coordinator
                 term.Leases.Forget(session);
                 term.Crashes.Forget(session.Id);
                 term.Admission.Forget(session.Id);
+                term.Starvation.Forget(session.Id);
                 term.Reports.Forget(session.Id);
                 term.Rejections.Forget(session.Id);
                 term.KeySources.Forget(session.Id);
@@ -362,7 +373,7 @@ internal sealed class Coordinator
         term.Balancer.Rebalance(plan);
         if (plan.IsEmpty)
         {
-            _stepDown.StepDownIfUseful(context, term.Candidates, term.ReadIndex.SlowAt);
+            _stepDown.StepDownIfUseful(context, term.Candidates, term.Starvation, term.ReadIndex.SlowAt);
             return;
         }
 

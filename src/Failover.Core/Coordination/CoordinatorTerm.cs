@@ -19,7 +19,8 @@ internal sealed class CoordinatorTerm
         Leases = new LeaseExpiry(context, predecessor);
         Crashes = new CrashDetector(context, Leases, processes);
         Admission = new SessionAdmission(context, Leases, Crashes);
-        Candidates = new CandidateTracker(context, Crashes);
+        Starvation = new StarvationTracker(context);
+        Candidates = new CandidateTracker(context, Crashes, Starvation);
         ReadIndex = new ReadIndexRound(context, Admission);
 
         // Registrations and settings.
@@ -28,7 +29,7 @@ internal sealed class CoordinatorTerm
         KeySources = new KeySourceReports(context);
         Reports = new MemberReports(context, Names, Rejections, Timers);
         Groups = new GroupCandidacies(context, Reports, Rejections, Candidates);
-        Balancer = new Balancer(context, Candidates);
+        Balancer = new Balancer(context, Candidates, Starvation);
         Partitions = new PartitionAdmission(context, Names, Rejections, Balancer);
         Policies = new PolicySettings(context, index, Reports, Partitions, Candidates);
 
@@ -56,6 +57,8 @@ internal sealed class CoordinatorTerm
     public CrashDetector Crashes { get; }
 
     public SessionAdmission Admission { get; }
+
+    public StarvationTracker Starvation { get; }
 
     public CandidateTracker Candidates { get; }
 

@@ -10,7 +10,8 @@ namespace Failover.Coordination;
 /// <remarks>
 /// Stepping down leaves leaderships intact only if the Raft election finishes before the leases expire. It is therefore postponed after
 /// slow round trips or a slow Raft election, and while the election timeouts are backed off. It is skipped if the other connected voters
-/// are not a majority: the election could be slow, and no successor could be promoted without this member anyway.
+/// are not a majority: the election could be slow, and no successor could be promoted without this member anyway. It is also skipped
+/// while any member is starved, because that member could neither vote nor connect to the next coordinator.
 /// </remarks>
 internal sealed class StepDownPolicy(CoordinatorSettings settings)
 {
@@ -57,12 +58,14 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// Steps down if that is useful and is not expected to affect any leadership. <paramref name="slowAt"/> is when a Raft round trip was
     /// last slow.
     /// </summary>
-    public void StepDownIfUseful(TermContext context, CandidateTracker candidates, TimeSpan? slowAt)
+    public void StepDownIfUseful(TermContext context, CandidateTracker candidates, StarvationTracker starvation, TimeSpan? slowAt)
     {
         // A hung member's connection stays open after its session has ended, but that member cannot vote.
         Link[] alive = [.. context.Links.Accepted.Where(link => context.State.IsOpen(link.Id))];
         var others = LinkTable.CountVoters(alive) - 1;
-        var isUseful = candidates.LeadershipsOf(settings.Self) > 0 && others >= VoterSet.QuorumOf(context.Voters.Count);
+        var isUseful = candidates.LeadershipsOf(settings.Self) > 0
+            && others >= VoterSet.QuorumOf(context.Voters.Count)
+            && !starvation.IsAnyStarved;
         _usefulSince = isUseful ? _usefulSince ?? context.Now : null;
         if (_hasSteppedDown || _usefulSince is not { } since || !alive.Any(link => CouldCoordinate(link, candidates)))
         {

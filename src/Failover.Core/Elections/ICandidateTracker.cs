@@ -8,6 +8,9 @@ internal interface ICandidateTracker
     /// <summary>Why this session cannot be promoted now although the log allows it, or null.</summary>
     IneligibilityReason? WhyUnavailable(SessionId session);
 
+    /// <summary>Whether the member's thread pool is starved, which lowers its rank but leaves it eligible.</summary>
+    bool IsStarved(SessionId session);
+
     /// <summary>The position that the member reported for the election, or 0.</summary>
     long PositionOf(string election, string member);
 

@@ -7,4 +7,7 @@ internal sealed record RankedCandidate(SessionId Session, int Priority, long Pos
 {
     /// <summary>Its leaderships (for a partition, those in the same set), plus the requests of other elections that propose it.</summary>
     public int ExpectedLoad { get; init; }
+
+    /// <inheritdoc cref="Elections.ICandidateTracker.IsStarved" />
+    public bool IsStarved { get; init; }
 }

@@ -3,12 +3,12 @@ using Failover.Elections;
 namespace Failover.Promotion;
 
 /// <summary>
-/// The candidates of an election, ranked by priority, then reported position, then fewest partitions of the same set, then fewest
-/// leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
+/// The candidates of an election, ranked by priority, then reported position, then not being starved, then fewest partitions of the same
+/// set, then fewest leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
 /// </summary>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
-    public static Ranking Of(ClusterState state, ElectionState election, ICandidateTracker tracker)
+    public static Ranking Of(ClusterState state, ElectionState election, ICandidateTracker tracker, bool ignoresStarvation = false)
     {
         var set = state.FindPartition(election.Name)?.Set;
         List<RankedCandidate> eligible = [];
@@ -21,14 +21,16 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                 continue;
             }
 
+            var session = state.SessionOf(candidate.Member)!.Id;
             eligible.Add(new RankedCandidate(
-                state.SessionOf(candidate.Member)!.Id,
+                session,
                 candidate.Priority,
                 tracker.PositionOf(election.Name, candidate.Member),
                 tracker.LeadershipsOf(candidate.Member))
             {
                 ExpectedLoad = (set is null ? tracker.LeadershipsOf(candidate.Member) : tracker.PartitionsOf(set, candidate.Member))
                     + tracker.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
+                IsStarved = !ignoresStarvation && tracker.IsStarved(session),
             });
         }
 
@@ -74,6 +76,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         var coordinator = tracker.Coordinator;
         var order = right.Priority.CompareTo(left.Priority);
         order = order != 0 ? order : right.Position.CompareTo(left.Position);
+        order = order != 0 ? order : left.IsStarved.CompareTo(right.IsStarved);
         order = order != 0 || set is null
             ? order
             : tracker.PartitionsOf(set, left.Session.Member).CompareTo(tracker.PartitionsOf(set, right.Session.Member));

@@ -15,6 +15,7 @@ internal static class MessageRules
     public static bool IsValid(SessionMessage message) => message switch
     {
         SessionMessage.Hello { Session.Lease: { } lease } => lease.LeaseMs > 0 && double.IsFinite(lease.ClockRateTolerance),
+        SessionMessage.Renew { ThreadPool: { } report } => IsTime(report.DelayMs) && IsTime(report.AgeMs),
         SessionMessage.Welcome welcome => IsTime(welcome.OrphanDelayMs),
         SessionMessage.ProbeResult { HeardMsAgo: { } time } => double.IsFinite(time),
         SessionMessage.Registrations batch => batch.Items.Concat(batch.PartitionSets?.Select(set => set.Settings) ?? [])

@@ -90,6 +90,10 @@ internal abstract record SessionMessage
         /// <summary>The current problems of the member's key sources, or null if there are none. An earlier release ignores them.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<KeySourceProblem>? KeySources { get; init; }
+
+        /// <summary>Added by the driver. Null from an earlier release, which also ignores it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ThreadPoolReport? ThreadPool { get; init; }
     }
 
     /// <summary>From a member: it has permanently stopped acting in this term.</summary>

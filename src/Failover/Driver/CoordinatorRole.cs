@@ -1,6 +1,7 @@
 using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Elections;
+using Failover.Leases;
 using Failover.Raft;
 using Failover.Serialization;
 using Failover.Sessions;
@@ -17,6 +18,7 @@ internal sealed class CoordinatorRole(
     DriverContext context,
     IReplicatedLog log,
     IClusterPort port,
+    ThreadPoolMonitor threadPool,
     PromotionPolicyInvoker policies,
     Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses,
     ILogger logger)
@@ -31,6 +33,15 @@ internal sealed class CoordinatorRole(
 
     /// <summary>Cancels the idle connections that watch other processes.</summary>
     private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
+
+    private readonly Func<string, bool> _hasRaftChannel = log.HasChannelTo;
+
+    /// <summary>The result of the last <see cref="CheckStarvation"/>. Thread-safe.</summary>
+    public bool NeedsSuccessor
+    {
+        get => Volatile.Read(ref field);
+        private set => Volatile.Write(ref field, value);
+    }
 
     /// <summary>Accepts the session channels of other members until the port closes.</summary>
     public async Task AcceptAsync()
@@ -82,6 +93,10 @@ internal sealed class CoordinatorRole(
                 break;
         }
     }
+
+    /// <summary>Publishes whether this coordinator should resign. Its own renewals cause a call in every renewal interval.</summary>
+    public void CheckStarvation() => NeedsSuccessor =
+        _coordinator.IsLeading && threadPool.CreateReport() is { } own && _coordinator.NeedsSuccessor(own, _hasRaftChannel, context.Now);
 
     /// <summary>Closes the idle connections, which would otherwise be retried forever. Called when the loop ends.</summary>
     public void Stop()

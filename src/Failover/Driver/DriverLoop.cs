@@ -110,6 +110,8 @@ internal sealed class DriverLoop(
             context.Coordinator.Tick(now);
             ExecuteOutputs();
         }
+
+        coordinatorRole.CheckStarvation();
     }
 
     private TimeSpan? UntilWake()

@@ -40,6 +40,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly ClusterEventReporter _reporter;
     private readonly CoordinatorLink _link;
     private readonly SessionRole _sessionRole;
+    private readonly ThreadPoolMonitor _threadPool;
+    private volatile CoordinatorRole? _coordinatorRole;
     private volatile DriverLoop? _loop;
     private IReplicatedLog? _log;
     private Thread? _thread;
@@ -66,10 +68,10 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _reporter = new ClusterEventReporter(context, election => _notifier.Find(election) is not null, metrics, logger, leaderLogger);
         _link = new CoordinatorLink(context, port, logger);
         var time = context.TimeProvider;
-        var threadPool = new ThreadPoolMonitor(member.Timing.Lease, context.Settings.MaxThreadPoolDelay, time, metrics, logger);
-        var keeper = new SessionLeaseKeeper(member.Timing, time, watchdog, threadPool, lease, metrics, logger, OnLeaseExpired);
+        _threadPool = new ThreadPoolMonitor(member.Timing.Lease, context.Settings.MaxThreadPoolDelay, time, metrics, logger);
+        var keeper = new SessionLeaseKeeper(member.Timing, time, watchdog, _threadPool, lease, metrics, logger, OnLeaseExpired);
         LeaseDiagnosis = keeper.Diagnosis;
-        _sessionRole = new SessionRole(context, _link, keeper, _notifier, policies, logger);
+        _sessionRole = new SessionRole(context, _link, keeper, _threadPool, _notifier, policies, logger);
         watchdog.Failed = OnFailed;
         machine.Applied += OnApplied;
         machine.SnapshotTaken += bytes => context.Inbox.Post(_ => metrics.SnapshotSized(bytes));
@@ -80,6 +82,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
     /// <inheritdoc />
     public TimeSpan? BusySince => _loop?.BusySince;
+
+    /// <inheritdoc />
+    public bool NeedsSuccessor => _coordinatorRole is { NeedsSuccessor: true };
 
     /// <inheritdoc />
     public bool MayHaveSlowerCoordinator
@@ -108,7 +113,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         IReplicatedLog log, Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses)
     {
         _log = log;
-        var role = new CoordinatorRole(_context, log, _port, _policies, probeAddresses, _logger);
+        var role = new CoordinatorRole(_context, log, _port, _threadPool, _policies, probeAddresses, _logger);
+        _coordinatorRole = role;
         _link.CoordinatorLost += log.ReplaceCoordinator;
         _loop = new DriverLoop(_context, _notifier, _sessionRole, role, _entrySizer);
         _thread = new Thread(() => _loop.Run(Fail)) { Name = $"Failover {_context.Self}", IsBackground = true };
@@ -164,6 +170,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         await Task.Run(() => _thread?.Join()).ConfigureAwait(false);
         _context.Changes.Flush();
     }
+
+    /// <inheritdoc />
+    public TimeSpan? ProbeThreadPool() => _threadPool.Probe().QueuedAt;
 
     /// <inheritdoc />
     public void OnBecameCoordinator(long raftTerm) => _context.Inbox.Post(now =>

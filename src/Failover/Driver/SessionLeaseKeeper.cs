@@ -28,9 +28,6 @@ internal sealed class SessionLeaseKeeper(
     /// <summary>The lease of the current session, or null.</summary>
     public SessionLease? Current => current.Value;
 
-    /// <summary>Whether this member may renew its lease or open a session. Call it before each attempt.</summary>
-    public bool MayRenew() => !threadPool.IsStarvedTooLong();
-
     /// <summary>Records a renewal that is about to be sent.</summary>
     public void OnRenewalSent()
     {

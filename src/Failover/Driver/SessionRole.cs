@@ -1,5 +1,6 @@
 using Failover.Diagnostics;
 using Failover.Elections;
+using Failover.Leases;
 using Failover.Sessions;
 using Microsoft.Extensions.Logging;
 
@@ -10,6 +11,7 @@ internal sealed class SessionRole(
     DriverContext context,
     CoordinatorLink link,
     SessionLeaseKeeper leases,
+    ThreadPoolMonitor threadPool,
     ElectionNotifier notifier,
     PromotionPolicyInvoker policies,
     ILogger logger)
@@ -122,18 +124,24 @@ internal sealed class SessionRole(
 
     private void Send(SessionOutput.Send send)
     {
-        // To the core, a withheld message is a silent coordinator, so the lease expires by the usual rules.
-        if (send.Message is SessionMessage.Renew or SessionMessage.Hello && !leases.MayRenew())
+        var message = send.Message;
+        if (message is SessionMessage.Renew or SessionMessage.Hello)
         {
-            return;
+            threadPool.Check();
+            if (threadPool.IsStarvedTooLong)
+            {
+                // To the core, a withheld message is a silent coordinator, so the lease expires by the usual rules.
+                return;
+            }
         }
 
-        if (send.Message is SessionMessage.Renew)
+        if (message is SessionMessage.Renew renewal)
         {
+            message = renewal with { ThreadPool = threadPool.CreateReport() };
             leases.OnRenewalSent();
         }
 
-        context.Channels.Send(send.Channel, send.Message);
+        context.Channels.Send(send.Channel, message);
     }
 
     private void ExtendLease(SessionOutput.ExtendLease extend)

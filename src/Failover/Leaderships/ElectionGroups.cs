@@ -233,8 +233,8 @@ internal sealed class ElectionGroups(
     }
 
     /// <summary>
-    /// Runs a change under the lock. A large one would occupy one of the few threads of the pool that Raft and the leases need, so it gets
-    /// a dedicated thread. The caller still waits for it, and the pool replaces a thread that waits for a task.
+    /// Runs a change under the lock. A large one would occupy one of the few threads of the pool that log entries need, so it gets a
+    /// dedicated thread. The caller still waits for it, and the pool replaces a thread that waits for a task.
     /// </summary>
     private void ChangeKeys(int wantedCount, Action change)
     {

@@ -1,4 +1,3 @@
-using Failover.Diagnostics;
 using Failover.Sessions;
 using Failover.Storage;
 using Microsoft.Extensions.Logging;
@@ -64,11 +63,11 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
         _lease = null;
     }
 
-    /// <summary>Probes the thread pool as soon as a renewal is late, because the monitor's next probe may come too late to explain it.</summary>
+    /// <summary>Probes the thread pool as soon as a renewal is late, because the next periodic probe may miss the cause.</summary>
     private void ProbeWhenLate(SessionLease lease)
     {
         _probe = null;
-        watchdog.Watch(() => lease.IsEndNotified ? null : lease.LateAt(timing), () => _probe = new ThreadPoolProbe(time));
+        watchdog.Watch(() => lease.IsEndNotified ? null : lease.LateAt(timing), () => _probe = threadPool.Probe());
     }
 
     private LocalDelays Measure() =>

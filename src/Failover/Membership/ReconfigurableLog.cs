@@ -89,6 +89,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <inheritdoc />
     public TimeSpan? MajorityConnectedFor => _active?.Log.MajorityConnectedFor;
 
+    /// <inheritdoc />
+    public bool HasChannelTo(string voter) => _active?.Log.HasChannelTo(voter) == true;
+
     /// <inheritdoc cref="InboundChannels.IsLinkedTo" />
     public bool IsLinkedTo(string voter) => _active?.Log is RaftLog log && log.IsLinkedTo(voter);
 

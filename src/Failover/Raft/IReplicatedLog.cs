@@ -18,6 +18,9 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// <summary>For how long this member has been connected to a majority of the voters; null if that is unknown.</summary>
     TimeSpan? MajorityConnectedFor => null;
 
+    /// <summary>Whether this member's Raft channel to a voter is open.</summary>
+    bool HasChannelTo(string voter) => false;
+
     /// <summary>
     /// Appends an entry of at most 4 MiB, and returns its index when it is committed and applied to this member's state machine. After a
     /// cancellation, the entry may still be committed.

@@ -15,6 +15,12 @@ internal interface IReplicatedLogObserver
     /// </summary>
     bool MayHaveSlowerCoordinator => false;
 
+    /// <inheritdoc cref="Coordination.Coordinator.NeedsSuccessor" path="/summary" />
+    bool NeedsSuccessor => false;
+
+    /// <summary>Queues a thread pool probe unless one is waiting, and returns when that probe was queued; null without probes.</summary>
+    TimeSpan? ProbeThreadPool() => null;
+
     /// <summary>
     /// This member now leads Raft in that term, and has applied every entry of earlier terms.
     /// </summary>

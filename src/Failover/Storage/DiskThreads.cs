@@ -1,8 +1,8 @@
 namespace Failover.Storage;
 
 /// <summary>
-/// Runs flushes on dedicated threads, because a slow disk would otherwise block the thread pool, which lease renewals need. A call never
-/// waits for another, so each caller limits its own concurrency.
+/// Runs flushes on dedicated threads, because a slow disk would otherwise block the thread pool, which log entries and new connections
+/// need. A call never waits for another, so each caller limits its own concurrency.
 /// </summary>
 internal sealed class DiskThreads : TaskScheduler
 {

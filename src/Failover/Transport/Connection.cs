@@ -14,6 +14,7 @@ namespace Failover.Transport;
 /// </remarks>
 internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndPoint) : Stream
 {
+    /// <summary>Resumes its reader inline, so that a renewal needs no pool thread (docs/design/architecture.md#threads).</summary>
     private readonly Pipe _received = new(new PipeOptions(readerScheduler: PipeScheduler.Inline, useSynchronizationContext: false));
     private readonly CancellationTokenSource _closed = new();
     private Task _receiving = Task.CompletedTask;

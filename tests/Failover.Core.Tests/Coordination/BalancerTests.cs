@@ -191,6 +191,32 @@ public sealed class BalancerTests
         Assert.Equal(32, CountMoves(() => _cluster.Execute(new OperatorCommand.UndrainMember("a", Operator("ann", "undrain")))));
     }
 
+    [Theory]
+    [InlineData("a")]
+    [InlineData("b")]
+    [InlineData(CoreCluster.Voter)]
+    public void Nothing_moves_while_the_leader_the_target_or_the_coordinator_is_starved(string starved)
+    {
+        CountMoves(() => Start("a"));
+        _cluster.Starved.Add(starved);
+
+        Assert.Equal(0, CountMoves(() => Start("b")));
+        Assert.Equal(32, CountMoves(_cluster.Starved.Clear));
+    }
+
+    [Fact]
+    public void A_starved_member_does_not_delay_the_balancing_of_the_others()
+    {
+        CountMoves(() => Start("a"));
+        Start("b", "c");
+        _cluster.Run(Delay / 2);
+
+        _cluster.Starved.Add("c");
+        _cluster.Run(Settled - (Delay / 2));
+
+        Assert.Equal((32, 0), (_cluster.CountLed("b", Orders), _cluster.CountLed("c", Orders)));
+    }
+
     [Fact]
     public void A_member_with_a_lower_priority_receives_nothing()
     {

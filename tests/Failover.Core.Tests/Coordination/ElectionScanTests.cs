@@ -19,7 +19,7 @@ public sealed class ElectionScanTests
         _timers = new Timers(_context);
         var leases = new LeaseExpiry(_context);
         var crashes = new CrashDetector(_context, leases, new ProcessWatch(Settings, new Outbox()));
-        _scan = new ElectionScan(_context, _timers, new CandidateTracker(_context, crashes));
+        _scan = new ElectionScan(_context, _timers, new CandidateTracker(_context, crashes, new StarvationTracker(_context)));
         Assert.True(Visit());
     }
 

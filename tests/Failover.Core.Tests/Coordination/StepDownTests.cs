@@ -17,6 +17,22 @@ public sealed class StepDownTests
         Assert.True(HasSteppedDown(coordinator));
     }
 
+    [Theory]
+    [InlineData("a")]
+    [InlineData("c")]
+    public void The_delay_restarts_when_no_member_is_starved_any_more(string starved)
+    {
+        var coordinator = Leading("c");
+        coordinator.ThreadPools[starved] = new ThreadPoolReport(1_000, 2_000);
+        coordinator.Until(5_000);
+        coordinator.ThreadPools[starved] = new ThreadPoolReport(0, 0);
+        coordinator.Until(6_000);
+        Assert.False(HasSteppedDown(coordinator));
+
+        coordinator.Until(6_250);
+        Assert.True(HasSteppedDown(coordinator));
+    }
+
     [Fact]
     public void A_coordinator_that_leads_no_election_stays()
     {

@@ -43,6 +43,24 @@ public sealed class RankingTests
     }
 
     [Fact]
+    public void A_starved_candidate_is_ranked_behind_its_equals_whatever_they_lead()
+    {
+        _facts.Starved.Add("a");
+        _facts.Coordinator = "b";
+        _facts.Leaderships["c"] = 5;
+        AssertOrder(ThreeCandidates(), "b", "c", "a");
+    }
+
+    [Fact]
+    public void Priority_and_position_come_before_starvation()
+    {
+        _facts.Starved.UnionWith(["b", "c"]);
+        _facts.Positions["c"] = 10;
+        var builder = ThreeCandidates().Apply(new Command.Register(Id("b"), [new Registration("e", 1, PromotionPolicy.Automatic)]));
+        AssertOrder(builder, "b", "c", "a");
+    }
+
+    [Fact]
     public void Every_exclusion_carries_its_reason()
     {
         _facts.Reasons["a"] = IneligibilityReason.NoRecentAcknowledgement;

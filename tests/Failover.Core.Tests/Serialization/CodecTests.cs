@@ -133,7 +133,7 @@ public sealed class CodecTests
         [
             new SessionMessage.Hello(Full),
             new SessionMessage.Registrations([new Registration("e", 3, PromotionPolicy.Automatic)]),
-            new SessionMessage.Renew(4, 3, null, true, true),
+            new SessionMessage.Renew(4, 3, null, true, true) { ThreadPool = new ThreadPoolReport(1, 250) },
             new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0),
             new SessionMessage.Position("e", 77),
             new SessionMessage.Leave(["g~k"]),
@@ -212,6 +212,7 @@ public sealed class CodecTests
     [InlineData("""{"say":"shout"}""")]
     [InlineData("""{"say":"renew","number":"many"}""")]
     [InlineData("""{"say":"renew"}""")]
+    [InlineData("""{"say":"renew","number":1,"lastConfirmed":0,"unfit":null,"leaving":false,"urgent":false,"threadPool":{"delayMs":0,"ageMs":-1}}""")]
     [InlineData("""{"say":"hello"}""")]
     [InlineData("""{"say":"hello","session":null}""")]
     [InlineData("""{"say":"hello","session":{"id":{"member":null,"incarnation":1},"process":"00000000-0000-0000-0000-000000000001"}}""")]

@@ -53,6 +53,9 @@ internal sealed class CoordinatorHarness
     /// <summary>What the probes of a membership change find, by address. Otherwise each member responds only at its usual address.</summary>
     public Dictionary<string, AddressFinding> Findings { get; } = [];
 
+    /// <summary>What each member's renewals report. A member without an entry acts like an earlier release.</summary>
+    public Dictionary<string, ThreadPoolReport> ThreadPools { get; } = [];
+
     public VoterList? StoredVoters { get; set; }
 
     public StateBuilder Log { get; }
@@ -121,7 +124,8 @@ internal sealed class CoordinatorHarness
     {
         var (number, lastConfirmed) = _renewals.GetValueOrDefault(member);
         _renewals[member] = (number + 1, lastConfirmed);
-        Receive(member, new SessionMessage.Renew(number + 1, lastConfirmed, unfit, leaving, urgent));
+        var report = ThreadPools.GetValueOrDefault(member);
+        Receive(member, new SessionMessage.Renew(number + 1, lastConfirmed, unfit, leaving, urgent) { ThreadPool = report });
         return number + 1;
     }
 

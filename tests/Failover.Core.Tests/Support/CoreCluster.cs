@@ -59,6 +59,9 @@ internal sealed class CoreCluster
     /// <summary>The latest data format that <see cref="Outdated"/> members announce.</summary>
     public int OutdatedFormat { get; set; }
 
+    /// <summary>The members whose renewals report a starved thread pool.</summary>
+    public HashSet<string> Starved { get; } = [];
+
     /// <summary>Whether proposals time out. They stay in the log, and are committed before the next one that succeeds.</summary>
     public bool ProposalsTimeOut { get; set; }
 
@@ -176,6 +179,12 @@ internal sealed class CoreCluster
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
                 var outdated = hello with { MaxFormat = OutdatedFormat, ReadsRejections = false, ReadsKeySourceProblems = false };
                 _coordinator.Received(send.Channel, outdated, _now);
+                break;
+            case SessionOutput.Send { Message: SessionMessage.Renew renewal } send when Starved.Contains(node.Settings.Member):
+                _coordinator.Received(send.Channel, renewal with { ThreadPool = new ThreadPoolReport(5_000, 6_000) }, _now);
+                break;
+            case SessionOutput.Send { Message: SessionMessage.Renew renewal } send:
+                _coordinator.Received(send.Channel, renewal with { ThreadPool = new ThreadPoolReport(0, 0) }, _now);
                 break;
             case SessionOutput.Send send:
                 _coordinator.Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);

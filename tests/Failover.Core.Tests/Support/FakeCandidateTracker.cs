@@ -9,9 +9,13 @@ internal sealed class FakeCandidateTracker : ICandidateTracker
 
     public Dictionary<string, int> Leaderships { get; } = [];
 
+    public HashSet<string> Starved { get; } = [];
+
     public string Coordinator { get; set; } = "";
 
     public IneligibilityReason? WhyUnavailable(SessionId session) => Reasons.TryGetValue(session.Member, out var reason) ? reason : null;
+
+    public bool IsStarved(SessionId session) => Starved.Contains(session.Member);
 
     public long PositionOf(string election, string member) => Positions.GetValueOrDefault(member);
 

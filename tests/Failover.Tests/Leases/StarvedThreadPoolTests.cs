@@ -1,6 +1,7 @@
 using Failover.Diagnostics;
 using Failover.Leaderships;
 using Failover.Leases;
+using Failover.Sessions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Leases;
@@ -75,18 +76,58 @@ public sealed class StarvedThreadPoolTests
         var monitor = new ThreadPoolMonitor(TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(10), time, metrics, log);
         using (new BlockedThreadPool())
         {
-            Assert.False(monitor.IsStarvedTooLong());
-            time.Advance(TimeSpan.FromSeconds(2));
-            Assert.False(monitor.IsStarvedTooLong());
+            Assert.False(IsStarvedTooLongAfter(seconds: 0));
+            Assert.False(IsStarvedTooLongAfter(seconds: 2));
             Assert.Empty(log.TakeIds());
 
-            time.Advance(TimeSpan.FromSeconds(8));
-            Assert.False(monitor.IsStarvedTooLong());
-            time.Advance(TimeSpan.FromSeconds(1));
-            Assert.True(monitor.IsStarvedTooLong());
+            Assert.False(IsStarvedTooLongAfter(seconds: 8));
+            Assert.True(IsStarvedTooLongAfter(seconds: 1));
             Assert.Equal([2517], log.TakeIds());
         }
 
-        Assert.True(SpinWait.SpinUntil(() => !monitor.IsStarvedTooLong(), Eventually.Limit));
+        Assert.True(SpinWait.SpinUntil(() => !monitor.IsStarvedTooLong, Eventually.Limit));
+
+        bool IsStarvedTooLongAfter(int seconds)
+        {
+            time.Advance(TimeSpan.FromSeconds(seconds));
+            monitor.Check();
+            return monitor.IsStarvedTooLong;
+        }
+    }
+
+    [Fact]
+    public void All_callers_share_one_probe_whose_delay_is_reported_until_the_next_probe_has_run()
+    {
+        var time = new FakeTimeProvider();
+        using var log = new LogRecorder();
+        using var metrics = new FailoverMetrics(() => null);
+        var monitor = new ThreadPoolMonitor(TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(10), time, metrics, log);
+        Assert.Null(monitor.CreateReport());
+
+        WhileBlocked(probe =>
+        {
+            time.Advance(TimeSpan.FromSeconds(3));
+            Assert.Same(probe, monitor.Probe());
+            Assert.Equal(new ThreadPoolReport(3_000, 3_000), monitor.CreateReport());
+        });
+        WhileBlocked(_ =>
+        {
+            time.Advance(TimeSpan.FromMilliseconds(50));
+            Assert.Equal(new ThreadPoolReport(3_000, 3_050), monitor.CreateReport());
+        });
+
+        Assert.Equal(new ThreadPoolReport(50, 50), monitor.CreateReport());
+
+        void WhileBlocked(Action<ThreadPoolProbe> check)
+        {
+            ThreadPoolProbe probe;
+            using (new BlockedThreadPool())
+            {
+                probe = monitor.Probe();
+                check(probe);
+            }
+
+            Assert.True(SpinWait.SpinUntil(() => probe.HasRun, Eventually.Limit));
+        }
     }
 }

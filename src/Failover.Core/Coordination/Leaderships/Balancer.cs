@@ -11,7 +11,7 @@ namespace Failover.Coordination.Leaderships;
 /// Balances leaderships through handovers, among the members that request it, once those members have been stable for their delay. Each
 /// partition set and each election group is balanced separately, and all ordinary elections together (docs/design/coordinator.md).
 /// </summary>
-internal sealed class Balancer(TermContext context, CandidateTracker candidates)
+internal sealed class Balancer(TermContext context, CandidateTracker candidates, StarvationTracker starvation)
 {
     /// <summary>Limits how many leader services of a group restart at once, and how long planning blocks the coordinator.</summary>
     public const int MaxHandOvers = 32;
@@ -106,9 +106,16 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
         && state.Members[session.Member].Drained is null
         && candidates.WhyUnavailable(session) is null;
 
-    /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be.</summary>
+    /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be for now.</summary>
     private bool StartHandOvers(EntryPlan plan, string name, Group group)
     {
+        if (starvation.WouldDelayEntry)
+        {
+            return false;
+        }
+
+        // A starved member could neither release a leadership nor start one. It stays available, or each spike would restart the delay.
+        HashSet<SessionId> responsive = [.. group.Available.Where(session => !starvation.IsStarved(session))];
         var state = plan.State;
         List<LeadershipPlacement> placements = [];
         Dictionary<string, int> otherLoads = [];
@@ -130,7 +137,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates)
 
             if (isExamined)
             {
-                placements.Add(new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, group.Available)));
+                placements.Add(new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, responsive)));
             }
             else
             {

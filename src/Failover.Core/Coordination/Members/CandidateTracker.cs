@@ -3,8 +3,8 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>Candidate data that is not in the log: connectivity, reported positions and leadership counts.</summary>
-internal sealed class CandidateTracker(TermContext context, CrashDetector crashes) : ICandidateTracker
+/// <summary>Candidate data that is not in the log: connectivity, starvation, reported positions and leadership counts.</summary>
+internal sealed class CandidateTracker(TermContext context, CrashDetector crashes, StarvationTracker starvation) : ICandidateTracker
 {
     private readonly Dictionary<(string Election, string Member), long> _positions = [];
 
@@ -34,6 +34,8 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
         var link when !link.HasAcknowledged(AcknowledgementCutoff(link)) => IneligibilityReason.NoRecentAcknowledgement,
         _ => null,
     };
+
+    public bool IsStarved(SessionId session) => starvation.IsStarved(session);
 
     public long PositionOf(string election, string member) => _positions.GetValueOrDefault((election, member));
 

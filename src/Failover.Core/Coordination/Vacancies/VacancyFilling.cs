@@ -207,16 +207,18 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             return WhileUndecided(election, ranking, "the voters are probing the previous leader");
         }
 
-        var ordered = PromotionRules.InOrder(election, ranking);
+        // Starvation alone must not invoke the policy again, because a new verdict could void the approvals of an open request.
+        var input = PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
         if (_evaluations.GetValueOrDefault(election.Name) is not { } evaluation
-            || !evaluation.IsAbout(election, ordered)
+            || !evaluation.IsAbout(election, input)
             || evaluation.IsLost(context.Links))
         {
             var about = new PromotionContext(election.Name, election.Term, evidence.Collect(state, election, ranking), election.History);
-            evaluation = StartEvaluation(election, [.. ordered.Select(candidate => candidate.Session)], about);
+            evaluation = StartEvaluation(election, [.. input.Select(candidate => candidate.Session)], about);
             _evaluations[election.Name] = evaluation;
         }
 
+        var ordered = PromotionRules.InOrder(election, ranking);
         return evaluation.Verdict switch
         {
             null => WhileUndecided(election, ranking, $"the policy '{election.Policy.Name}' is deciding"),
@@ -239,16 +241,17 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         return PromotionRules.Propose(state, election, ordered, why);
     }
 
-    private PolicyEvaluation StartEvaluation(ElectionState election, ImmutableArray<SessionId> candidates, PromotionContext about)
+    private PolicyEvaluation StartEvaluation(ElectionState election, ImmutableArray<SessionId> sessions, PromotionContext about)
     {
-        var evaluation = new PolicyEvaluation(context.NextId(), election.Term, election.PolicyRevision, candidates);
+        var evaluation = new PolicyEvaluation(context.NextId(), election.Term, election.PolicyRevision, sessions);
         if (!_missingPolicies.Contains(election.Policy.Name))
         {
             context.Output(new CoordinatorOutput.EvaluatePolicy(evaluation.Id, election.Policy.Name, about));
             return evaluation;
         }
 
-        if (candidates.Select(context.Links.Of).FirstOrDefault(link => link is { HasPolicies: true }) is not { } evaluator)
+        var links = sessions.OrderBy(candidates.IsStarved).Select(context.Links.Of);
+        if (links.FirstOrDefault(link => link is { HasPolicies: true }) is not { } evaluator)
         {
             var reason = $"the policy '{election.Policy.Name}' is not registered on the member that coordinates, " +
                 "and the candidates run an earlier release";

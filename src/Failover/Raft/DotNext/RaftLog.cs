@@ -80,6 +80,9 @@ internal sealed class RaftLog : IReplicatedLog
     /// <summary>Monitors this member's writes, or null.</summary>
     public DiskWatch? Disk { get; init; }
 
+    /// <inheritdoc />
+    public bool HasChannelTo(string voter) => _member?.Inbound.HasChannelTo(voter) == true;
+
     /// <inheritdoc cref="InboundChannels.IsLinkedTo" />
     public bool IsLinkedTo(string voter) => _member?.Inbound.IsLinkedTo(voter) == true;
 
@@ -233,7 +236,7 @@ internal sealed class RaftLog : IReplicatedLog
     {
         var isTakingOffice = _member?.Leadership.Held is null;
         var hasUnappliedEntry = Volatile.Read(ref _proposals) > 0 || Storage.LastAppliedIndex < Storage.LastEntryIndex;
-        return isTakingOffice || hasUnappliedEntry || _port.LacksReaderThreads;
+        return isTakingOffice || hasUnappliedEntry || _port.LacksReaderThreads || _observer.NeedsSuccessor;
     }
 
     /// <summary>Creates the components in order and joins the cluster. They are disposed in reverse order.</summary>
@@ -270,7 +273,9 @@ internal sealed class RaftLog : IReplicatedLog
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure));
         Add(node);
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
-        var threadPool = Watch(new StarvationWatch(NeedsThreadPool, _time).WaitingSince);
+
+        // An idle coordinator does not depend on the pool, so it wakes no pool thread for this.
+        var threadPool = Watch(() => NeedsThreadPool() ? _observer.ProbeThreadPool() : null);
         var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, threadPool, IsReachable, queued, _time));
         heartbeats.Start();
 

@@ -28,8 +28,10 @@ internal sealed class InboundChannels(IReadOnlyCollection<MemberLink> links, Tim
     }
 
     /// <summary>Whether a voter's channel to this member is open, and so is this member's channel to that voter.</summary>
-    public bool IsLinkedTo(string voter) =>
-        _openByMember.GetValueOrDefault(voter) > 0 && links.Any(link => link.Member == voter && link.IsOpen);
+    public bool IsLinkedTo(string voter) => _openByMember.GetValueOrDefault(voter) > 0 && HasChannelTo(voter);
+
+    /// <inheritdoc cref="IReplicatedLog.HasChannelTo" />
+    public bool HasChannelTo(string voter) => links.Any(link => link.Member == voter && link.IsOpen);
 
     public void OnOpened(string member)
     {

@@ -71,6 +71,7 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
             return Task.CompletedTask;
         }
 
+        // Without RunContinuationsAsynchronously, which would queue the waiter to the thread pool (docs/design/architecture.md#threads).
         var confirmation = new TaskCompletionSource();
         using var scope = _lock.EnterScope();
         _waiting.Enqueue((_progress.LastRequest, confirmation));

@@ -15,6 +15,8 @@ internal sealed class FrameQueue
     public FrameQueue(FrameLimits limits)
     {
         _limits = limits;
+
+        // Synchronous continuations let the caller's thread send a renewal, without the pool (docs/design/architecture.md#threads).
         _frames = Channel.CreateBounded<ReadOnlyMemory<byte>>(
             new BoundedChannelOptions(limits.MaxQueuedFrames) { SingleReader = true, AllowSynchronousContinuations = true });
     }

@@ -93,6 +93,7 @@ internal sealed class SocketConnection : Connection
     /// <summary>Returns null if no thread is available.</summary>
     private Task<int>? TryReceiveOnReaderThread(Memory<byte> buffer)
     {
+        // Without RunContinuationsAsynchronously, so the receive loop moves to the reader thread (docs/design/architecture.md#threads).
         var received = new TaskCompletionSource<int>();
         return _threads.TryRun(_priority, () => _ = ForwardAsync()) ? received.Task : null;
 

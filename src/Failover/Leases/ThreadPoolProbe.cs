@@ -1,4 +1,4 @@
-namespace Failover.Diagnostics;
+namespace Failover.Leases;
 
 /// <summary>An empty work item that measures how long it waits in the thread pool's queue. Thread-safe.</summary>
 internal sealed class ThreadPoolProbe : IThreadPoolWorkItem
@@ -18,6 +18,9 @@ internal sealed class ThreadPoolProbe : IThreadPoolWorkItem
 
     /// <summary>When it was queued, on the provider's monotonic clock.</summary>
     public TimeSpan QueuedAt => _time.GetElapsedTime(0, _queuedAt);
+
+    /// <summary>The time since it was queued.</summary>
+    public TimeSpan Age => _time.GetElapsedTime(_queuedAt);
 
     /// <summary>How long it has waited so far.</summary>
     public TimeSpan Delay => _time.GetElapsedTime(_queuedAt, Math.Min(Volatile.Read(ref _ranAt), _time.GetTimestamp()));

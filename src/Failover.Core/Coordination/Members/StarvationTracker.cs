@@ -1,0 +1,84 @@
+using Failover.Sessions;
+
+namespace Failover.Coordination.Members;
+
+/// <summary>
+/// Tracks whose thread pools are starved. A starved member keeps renewing, but cannot connect, vote, store an entry or run a leader
+/// service (docs/design/coordinator.md). A member of an earlier release reports nothing, so it is neither starved nor known to be prompt.
+/// </summary>
+internal sealed class StarvationTracker(TermContext context)
+{
+    /// <summary>The latest report of each open session. It outlives the session's channel.</summary>
+    private readonly Dictionary<SessionId, Received> _reports = [];
+
+    public bool IsAnyStarved => _reports.Values.Any(received => received.IsStarved);
+
+    /// <summary>Whether an entry would wait for a starved voter: the coordinator, or one without which there is no majority.</summary>
+    public bool WouldDelayEntry
+    {
+        get
+        {
+            SessionId[] voters = [.. context.OpenSessions.Select(session => session.Id).Where(IsVoter)];
+            SessionId[] starved = [.. voters.Where(IsStarved)];
+            return starved.Any(IsSelf) || (starved.Length > 0 && voters.Length - starved.Length < Quorum);
+        }
+    }
+
+    private int Quorum => VoterSet.QuorumOf(context.Voters.Count);
+
+    public bool IsStarved(SessionId session) => _reports.TryGetValue(session, out var received) && received.IsStarved;
+
+    public void Record(Link link, ThreadPoolReport? report)
+    {
+        if (report is not null)
+        {
+            _reports[link.Id] = new Received(report, link.Session.Lease?.Lease ?? context.Settings.Timing.Lease, context.Now);
+        }
+    }
+
+    /// <summary>Removes the report of a closed session.</summary>
+    public void Forget(SessionId session) => _reports.Remove(session);
+
+    /// <inheritdoc cref="Coordinator.NeedsSuccessor" />
+    public bool NeedsSuccessor(ThreadPoolReport own, Func<string, bool> hasRaftChannel)
+    {
+        // Only the thread pool can accept the member's next connection, or confirm its crash.
+        if (!own.IsStarved(context.Settings.Timing.Lease) || context.OpenSessions.All(session => context.Links.Of(session.Id) is not null))
+        {
+            return false;
+        }
+
+        var starvedSince = context.Now - TimeSpan.FromMilliseconds(own.DelayMs);
+        var electors = _reports.Keys.Count(session =>
+            IsVoter(session) && !IsSelf(session) && hasRaftChannel(session.Member) && CouldVote(session, starvedSince));
+        return electors >= Quorum;
+    }
+
+    private bool CouldVote(SessionId voter, TimeSpan starvedSince)
+    {
+        var received = _reports[voter];
+        if (!received.Report.IsPrompt(received.Lease))
+        {
+            return false;
+        }
+
+        if (context.Links.Of(voter) is null)
+        {
+            // It cannot send a newer report, and its session expires within a lease.
+            return true;
+        }
+
+        // A probe from before this coordinator's starvation proves nothing, because one load spike may have starved both.
+        var probedAt = received.At - TimeSpan.FromMilliseconds(received.Report.AgeMs);
+        return probedAt >= starvedSince && context.Now - received.At < received.Lease / 2;
+    }
+
+    private bool IsVoter(SessionId session) => context.Voters.Contains(session.Member);
+
+    private bool IsSelf(SessionId session) => session.Member == context.Settings.Self;
+
+    private readonly record struct Received(ThreadPoolReport Report, TimeSpan Lease, TimeSpan At)
+    {
+        public bool IsStarved => Report.IsStarved(Lease);
+    }
+}
