@@ -52,6 +52,7 @@ public sealed class MutantTests(ITestOutputHelper output)
         _ when Mutations.InRecovery.Contains(bug) => RecoveryRun.Run(seed),
         "groups" => GroupRun.Run(seed, new Coverage()),
         "orphans" => OrphanRun.Run(seed),
+        "starvation" => StarvationRun.Run(seed, new Coverage()),
         "small entries" => Scenario.WithSmallEntries(seed).Run().Violation,
         _ => Scenario.Of(seed).Run().Violation,
     };

@@ -100,6 +100,9 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "command: ChangeVoters",
         "command: SettleVoters",
         "led by a non-voting member",
+        "starved coordinator resigned for a closed channel",
+        "starved coordinator resigned for an entry",
+        "starved member stopped renewing",
         "state followed elsewhere",
         "state followed: a snapshot",
         "state followed: entries",
@@ -195,6 +198,29 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
         output.WriteLine($"Sessions closed instead of releases: {closed}");
         Assert.True(closed >= seeds / 2, $"{closed} sessions");
+    }
+
+    [Fact]
+    public void A_starved_member_holds_up_nobody()
+    {
+        var (from, seeds) = (FromEnvironment("FAILOVER_SIM_FROM", 1), FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 5);
+        var coverage = new Coverage();
+        for (var seed = from; seed < from + seeds; seed++)
+        {
+            var violation = StarvationRun.Run((ulong)seed, coverage);
+            Assert.True(violation is null, $"Seed {seed}: {violation?.Message}");
+        }
+
+        Assert.All(
+            [
+                "starved standby passed over",
+                "crash handled despite a starved coordinator",
+                "lease kept across a reset despite a starved coordinator",
+                "starved coordinator resigned for a closed channel",
+                "coordinator stayed during a spike",
+                "step-down waited for a starved member",
+            ],
+            mark => Assert.True(coverage[mark] >= seeds / StarvationRun.Episodes, $"{mark}: {coverage[mark]} times"));
     }
 
     [Fact]

@@ -108,6 +108,9 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 host.Process?.Shutdown();
                 StartLater(host, fault.Duration + 500_000);
                 break;
+            case FaultKind.Starve:
+                Starve(fault, host);
+                break;
             case FaultKind.StartInstance:
                 (host.IsLost, host.Policy) = (false, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)));
                 world.StartProcess(host);
@@ -182,6 +185,22 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         host.IsOn = !silently;
         host.Process?.Die(silently);
         StartLater(host, duration);
+    }
+
+    /// <summary>A spike in all members is staggered by up to a second.</summary>
+    private void Starve(Fault fault, Host host)
+    {
+        var targets = (fault.Detail % 3) switch
+        {
+            0 => world.Processes.Where(process => process.Host == host),
+            1 => world.Processes.Where(process => process.Coordinator.IsLeading),
+            _ => world.Processes,
+        };
+        foreach (var process in targets.ToArray())
+        {
+            var delay = Math.Min(world.Random.Between(0, fault.Detail * 1_000L), fault.Duration);
+            world.Scheduler.After(delay, () => process.Pool.Starve(fault.Duration - delay));
+        }
     }
 
     private static void Retire(Host host, int detail)

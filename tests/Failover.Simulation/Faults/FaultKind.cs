@@ -72,6 +72,9 @@ internal enum FaultKind
     /// <summary>An operator adds, removes, replaces or moves a voter.</summary>
     ChangeMembers,
 
+    /// <summary>The thread pool of one member, of the coordinator or of every member runs no work.</summary>
+    Starve,
+
     /// <summary>A non-voting member starts with another configured policy: the first half of a start-first rollout.</summary>
     StartInstance,
 

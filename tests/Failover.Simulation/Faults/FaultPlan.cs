@@ -57,6 +57,22 @@ internal static class FaultPlan
     public static IEnumerable<Fault> DrawShutdowns(WorldSettings settings, Prng random) =>
         Enumerable.Range(601, 5).Select(id => Draw(settings, random, FaultKind.Shutdown, random.Between(3_000_000, Length), id));
 
+    /// <summary>Thread pool starvation of up to seven leases, and a crash or a reset connection during most of it.</summary>
+    public static IEnumerable<Fault> DrawStarvation(WorldSettings settings, Prng random)
+    {
+        for (var id = 701; id <= 705; id += 2)
+        {
+            var at = random.Between(3_000_000, Length - 1_000_000);
+            var duration = Math.Min(random.Between(1, 7) * settings.Lease.Ticks / 10, Length - at);
+            yield return Draw(settings, random, FaultKind.Starve, at, id) with { Duration = duration };
+            if (random.Chance(80))
+            {
+                var kind = random.Chance(50) ? FaultKind.CrashProcess : FaultKind.BreakChannels;
+                yield return Draw(settings, random, kind, at + random.Between(0, duration), id + 1);
+            }
+        }
+    }
+
     /// <summary>Two rolling restarts, each with another configured policy.</summary>
     public static IEnumerable<Fault> DrawUpdates(WorldSettings settings, Prng random)
     {

@@ -92,5 +92,5 @@ internal sealed class Application(MemberProcess process, Prng random)
     }
 
     private void Release(string election, long term, long delay) =>
-        process.After(delay, now => process.Session.Released(election, term, now));
+        World.Scheduler.After(delay, () => process.Pool.Run(() => process.Post(now => process.Session.Released(election, term, now))));
 }

@@ -16,6 +16,12 @@ internal interface IRaftProcess
     /// <summary>Runs an action at once, or when the process resumes.</summary>
     void Run(Action action);
 
+    /// <summary>Runs an action at once, or when the thread pool is no longer starved.</summary>
+    void RunOnThreadPool(Action action) => action();
+
+    /// <summary>Whether this Raft leader has needed its starved thread pool for too long.</summary>
+    bool MustResign() => false;
+
     /// <summary>This member leads in that Raft term, and has applied all earlier entries.</summary>
     void BecameCoordinator(long raftTerm);
 

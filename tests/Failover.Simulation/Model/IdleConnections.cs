@@ -93,7 +93,7 @@ internal sealed class IdleConnections(World world)
         if (_held.TryGetValue((from, to), out var held) && held is not null)
         {
             _held[(from, to)] = null;
-            from.Post(now => from.Coordinator.WatchEnded(to, now));
+            from.Pool.Run(() => from.Post(now => from.Coordinator.WatchEnded(to, now)));
             Open(from, to);
         }
     }

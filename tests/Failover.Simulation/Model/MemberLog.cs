@@ -71,6 +71,10 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
 
     public void Run(Action action) => process.Run(action);
 
+    public void RunOnThreadPool(Action action) => process.Pool.Run(action);
+
+    public bool MustResign() => process.Pool.MustResign();
+
     public void BecameCoordinator(long raftTerm) => process.BecameCoordinator(raftTerm);
 
     public void CeasedCoordinator() => process.CeasedCoordinator();

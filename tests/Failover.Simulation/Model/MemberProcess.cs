@@ -26,6 +26,7 @@ internal sealed class MemberProcess
         Leaderships = new LeadershipView(this);
         Application = new Application(this, new Prng(world.Random.Next()));
         Log = new MemberLog(this);
+        Pool = new ThreadPoolModel(this);
         _outputs = new OutputHandler(this);
     }
 
@@ -46,6 +47,8 @@ internal sealed class MemberProcess
     public MemberLog Log { get; }
 
     public Application Application { get; }
+
+    public ThreadPoolModel Pool { get; }
 
     public ClusterState State { get; private set; } = ClusterState.Initial;
 

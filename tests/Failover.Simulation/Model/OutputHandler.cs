@@ -61,11 +61,10 @@ internal sealed class OutputHandler(MemberProcess process)
         switch (output)
         {
             case SessionOutput.Connect connect:
-                World.Connect(process, connect.Member);
+                process.Pool.Run(() => World.Connect(process, connect.Member));
                 break;
             case SessionOutput.Send send:
-                World.History.Sent(process, send.Message);
-                process.Send(send.Channel, send.Message);
+                SendToCoordinator(send.Channel, send.Message);
                 break;
             case SessionOutput.CloseChannel close:
                 process.Close(close.Channel);
@@ -166,6 +165,22 @@ internal sealed class OutputHandler(MemberProcess process)
         }
     }
 
+    private void SendToCoordinator(int channel, SessionMessage message)
+    {
+        if (message is SessionMessage.Renew or SessionMessage.Hello)
+        {
+            process.Pool.ProbeIfDue();
+            if (process.Pool.IsStarvedTooLong)
+            {
+                World.Coverage.Mark("starved member stopped renewing");
+                return;
+            }
+        }
+
+        World.History.Sent(process, message);
+        process.Send(channel, message is SessionMessage.Renew renewal ? renewal with { ThreadPool = process.Pool.CreateReport() } : message);
+    }
+
     private static Reachability ReachabilityOf(ProbeResponse response) =>
         response.Refused ? Reachability.Refuses : response.Process is null ? Reachability.Silent : Reachability.Answers;
 
@@ -221,7 +236,13 @@ internal sealed class OutputHandler(MemberProcess process)
         {
             Origin = process.State.Origin is null ? $"{process.Id}" : null,
         };
-        Host.Raft!.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied =>
-            process.Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
+        var raft = Host.Raft!;
+        process.Pool.HoldsProposal = true;
+        process.Pool.Run(() =>
+        {
+            process.Pool.HoldsProposal = false;
+            raft.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied =>
+                process.Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
+        });
     }
 }

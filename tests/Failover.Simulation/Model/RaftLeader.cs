@@ -131,8 +131,13 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
 
     private void SendHeartbeat(Follower follower)
     {
+        if (node.IsStarved)
+        {
+            return;
+        }
+
         var (number, request) = (_progress.NextRequest(), _progress.HeartbeatFor(follower.Name, Log.CommitIndex));
-        node.Send(follower.Name, (other, respond) => respond(other.OnAppend(node.Name, request)), response =>
+        node.Send(follower.Name, (other, respond) => other.OnHeartbeat(node.Name, request, respond), response =>
         {
             if (OnResponse(follower, number, response))
             {

@@ -46,6 +46,9 @@ internal sealed class RaftNode
 
     public bool IsLeader => _leadership is not null;
 
+    /// <summary>Whether this leader withholds all heartbeats, because it needs the starved thread pool, even to resign.</summary>
+    public bool IsStarved { get; private set; }
+
     /// <summary>The running process, or null.</summary>
     public IRaftProcess? Process => _process is { IsAlive: true } ? _process : null;
 
@@ -139,7 +142,7 @@ internal sealed class RaftNode
     /// <summary>Votes for itself in the next Raft term, for which it has collected the other votes, and leads.</summary>
     public void Lead()
     {
-        (Term, Vote) = (Term + 1, Name);
+        (Term, Vote, IsStarved) = (Term + 1, Name, false);
         _group.Trace.Line($"{Name}: wins Raft term {Term}");
         _group.Invariants.OnElected(this);
         Schedule.OnElected(Now);
@@ -190,6 +193,13 @@ internal sealed class RaftNode
         _group.Scheduler.After(microseconds, () => RunIn(process, action));
     }
 
+    /// <summary>Runs an action at once, or when the starved thread pool recovers, unless this node has stopped by then.</summary>
+    public void OnThreadPool(Action action)
+    {
+        var process = _process;
+        process?.RunOnThreadPool(() => RunIn(process, action));
+    }
+
     /// <summary>Schedules the next turn of the heartbeat loop, instead of the pending one.</summary>
     public void WakeAfter(TimeSpan delay)
     {
@@ -212,13 +222,13 @@ internal sealed class RaftNode
         }
     }
 
-    /// <summary>Sends a request, and calls back once: with null if there is no response in time.</summary>
+    /// <summary>Sends a request that needs the receiver's thread pool, and calls back once: with null if there is no response in time.</summary>
     public void Send(string member, TimeSpan timeout, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse?> onResponse)
     {
         var isPending = true;
         var roundTrip = Math.Min(MaxRoundTrip, 2 * _group.Network.Delay(Self, RaftGroup.HostIdOf(member)));
         After((long)timeout.TotalMicroseconds + (RoundTripsPerRequest * roundTrip), () => Complete(null));
-        Send(member, handle, response => Complete(response));
+        Send(member, (other, respond) => other.OnThreadPool(() => handle(other, respond)), response => Complete(response));
 
         void Complete(RaftResponse? response)
         {
@@ -236,6 +246,19 @@ internal sealed class RaftNode
             var isGranted = yields && !HasLiveLeader && Grant(candidate, vote);
             respond(new RaftResponse(Term, isGranted ? RaftVerdict.Yes : RaftVerdict.No));
         });
+
+    /// <summary>Only a heartbeat of the known leader is handled without the thread pool.</summary>
+    public void OnHeartbeat(string leader, RaftRequest.Append heartbeat, Action<RaftResponse> respond)
+    {
+        if (_leader == leader && heartbeat.IsHeartbeatFor(Term, Log.LastIndex))
+        {
+            respond(OnAppend(leader, heartbeat));
+        }
+        else
+        {
+            OnThreadPool(() => respond(OnAppend(leader, heartbeat)));
+        }
+    }
 
     public RaftResponse OnAppend(string leader, RaftRequest.Append append)
     {
@@ -278,14 +301,19 @@ internal sealed class RaftNode
             WakeAfter(left > TimeSpan.Zero ? left : Timing.Default.HeartbeatInterval);
             if (left <= TimeSpan.Zero)
             {
-                _candidate!.Campaign();
+                OnThreadPool(CampaignIfDue);
             }
 
             return;
         }
 
         WakeAfter(Timing.Default.HeartbeatInterval);
-        if (_group.LeaderNoticesLostQuorum && Voters.Quorum > 1 && Timeouts.IsQuorumLost(own.CountSilence()))
+        IsStarved = Voters.Quorum > 1 && _process!.MustResign();
+        if (IsStarved)
+        {
+            OnThreadPool(ResignNow);
+        }
+        else if (_group.LeaderNoticesLostQuorum && Voters.Quorum > 1 && Timeouts.IsQuorumLost(own.CountSilence()))
         {
             _group.Coverage.Mark("Raft leader noticed that its quorum is lost");
             ResignNow();
@@ -293,6 +321,14 @@ internal sealed class RaftNode
         else
         {
             own.SendHeartbeats();
+        }
+    }
+
+    private void CampaignIfDue()
+    {
+        if (!IsLeader && Schedule.UntilCampaign(Now, Timeouts) <= TimeSpan.Zero)
+        {
+            _candidate!.Campaign();
         }
     }
 

@@ -22,7 +22,10 @@ internal sealed class StateFollower(World world, MemberProcess process)
             Host[] known = process.State.Voters is { } voters
                 ? [.. world.AllHosts.Where(host => voters.Has(host.Member))]
                 : [.. world.Hosts];
-            return known[_turn % known.Length];
+
+            // The product tries the voters in parallel, so a starved one loses the race.
+            var inTurn = known.Skip(_turn % known.Length).Concat(known);
+            return inTurn.FirstOrDefault(host => host.Process is not { Pool.IsStarved: true }, known[_turn % known.Length]);
         }
     }
 
@@ -61,7 +64,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
 
     private void Respond(MemberProcess server, long request, StateQuery query)
     {
-        if (request != _request)
+        if (request != _request || server.Pool.IsStarved)
         {
             return;
         }

@@ -211,7 +211,7 @@ internal sealed class World
         Scheduler.After(Network.Delay(from.Host.Id, target.Id), () =>
         {
             var server = target.Process;
-            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || server is { IsPaused: true })
+            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || server is { IsPaused: true } or { Pool.IsStarved: true })
             {
                 Scheduler.After(ConnectTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
                 return;
@@ -231,6 +231,12 @@ internal sealed class World
     /// <summary>Probes a member: at its configured name as that resolves now, or at the address where its process last responded.</summary>
     public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeResponse> respond)
     {
+        if (from.Pool.IsStarved)
+        {
+            from.Pool.Run(() => Probe(from, member, endPoint, respond));
+            return;
+        }
+
         var address = endPoint is null
             ? Dns.Find(from.Host.Id, AllHosts.First(host => host.Member == member).Id)
             : DnsTable.HostIdOf(endPoint);
@@ -249,7 +255,7 @@ internal sealed class World
         Scheduler.After(Network.Delay(from.Host.Id, target.Id), () =>
         {
             var process = target.Process;
-            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || process is { IsPaused: true })
+            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || process is { IsPaused: true } or { Pool.IsStarved: true })
             {
                 Coverage.Mark("probe silent");
                 Scheduler.After(ConnectTimeout, () => respond(silent));

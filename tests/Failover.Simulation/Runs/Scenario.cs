@@ -45,6 +45,7 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             // No other faults, which would mask those of the membership changes.
             _ when settings.ChangesVoters && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ when settings.ChangesVoters => [.. plan, .. FaultPlan.DrawChanges(settings, new Prng(~seed))],
+            _ when seed % Kinds == 10 => [.. plan, .. FaultPlan.DrawStarvation(settings, new Prng(~seed))],
             _ => plan,
         });
     }
