@@ -33,4 +33,7 @@ public sealed record Explanation
 
     /// <summary>All candidates: the eligible ones in rank order, followed by the excluded ones with their reasons.</summary>
     public required IReadOnlyList<CandidateReport> Candidates { get; init; }
+
+    /// <summary>The members whose thread pools are starved, or null. Used to plan a balance, and not serialized.</summary>
+    internal IReadOnlyList<string>? StarvedMembers { get; init; }
 }

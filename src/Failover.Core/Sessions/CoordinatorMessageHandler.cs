@@ -61,7 +61,8 @@ internal sealed class CoordinatorMessageHandler(
                 break;
             case SessionMessage.Explained explained:
                 requests.Explained(explained.Key);
-                output(new SessionOutput.Explained(explained.Key, explained.Explanation));
+                var explanation = explained.Explanation is { } sent ? sent with { StarvedMembers = explained.StarvedMembers } : null;
+                output(new SessionOutput.Explained(explained.Key, explanation));
                 break;
             case SessionMessage.CommandResponse response when requests.Complete(response.Result):
                 output(new SessionOutput.CommandCompleted(response.Result));

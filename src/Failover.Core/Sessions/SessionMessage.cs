@@ -167,7 +167,12 @@ internal abstract record SessionMessage
     public sealed record CommandResponse(OperatorResult Result) : SessionMessage;
 
     /// <summary>From the coordinator: the explanation of an election, or null if the election does not exist.</summary>
-    public sealed record Explained(string Key, Explanation? Explanation) : SessionMessage;
+    public sealed record Explained(string Key, Explanation? Explanation) : SessionMessage
+    {
+        /// <summary>See <see cref="Operations.Explanation.StarvedMembers"/>. Null if there are none, and from an earlier release.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<string>? StarvedMembers { get; init; }
+    }
 
     /// <summary>From the coordinator: a request to probe a member and report the result.</summary>
     public sealed record Probe(string Member) : SessionMessage

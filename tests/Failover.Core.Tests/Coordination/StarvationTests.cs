@@ -1,3 +1,4 @@
+using Failover.Serialization;
 using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
@@ -86,6 +87,18 @@ public sealed class StarvationTests
         coordinator.Until(3_000);
 
         Assert.Null(coordinator.Take<CoordinatorOutput.EvaluatePolicy>());
+    }
+
+    [Fact]
+    public void An_explanation_reaches_the_member_with_the_names_of_the_starved_members()
+    {
+        var coordinator = Reporting(PromotionPolicy.Automatic, a: Prompt, b: Starved);
+        var member = MemberHarness.Leased();
+
+        coordinator.Receive("a", new SessionMessage.Query("q", "e", coordinator.Log.State.Index));
+        member.Receive(CoreCodec.DecodeMessage(CoreCodec.Encode(Assert.Single(coordinator.SentTo<SessionMessage.Explained>("a")))));
+
+        Assert.Equal(["b"], Assert.Single(member.Outputs().OfType<SessionOutput.Explained>()).Explanation!.StarvedMembers!);
     }
 
     [Fact]

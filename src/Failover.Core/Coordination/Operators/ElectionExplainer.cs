@@ -47,8 +47,12 @@ internal sealed class ElectionExplainer(
         }
     }
 
-    private void Respond(Link link, SessionMessage.Query query) =>
-        context.Send(link, new SessionMessage.Explained(query.Key, Explain(query.Election)));
+    private void Respond(Link link, SessionMessage.Query query)
+    {
+        string[] starved = [.. context.OpenSessions.Select(session => session.Id).Where(candidates.IsStarved).Select(id => id.Member)];
+        var response = new SessionMessage.Explained(query.Key, Explain(query.Election));
+        context.Send(link, response with { StarvedMembers = starved.Length > 0 ? starved : null });
+    }
 
     private Explanation? Explain(string name)
     {

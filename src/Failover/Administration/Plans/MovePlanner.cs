@@ -19,6 +19,9 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
     /// <summary>The members that stayed late, which are not awaited a second time.</summary>
     private readonly HashSet<string> _absent = [];
 
+    /// <summary>Whether nothing moves to or from a starved member. Not for an approved plan, which a short spike must not change.</summary>
+    public bool AvoidsStarvedMembers { get; init; }
+
     /// <summary>Returns the moves to the most even distribution. At least the first ones are confirmed with the coordinator.</summary>
     /// <param name="state">The state to plan on.</param>
     /// <param name="leaving">The elections that must leave their leader if another member can lead them.</param>
@@ -55,8 +58,14 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
             var explanations = await ExplainAsync(unknown, cancellationToken).ConfigureAwait(false);
             foreach (var name in unknown)
             {
-                var candidates = explanations.GetValueOrDefault(name)?.Candidates ?? [];
-                placements[name] = placements[name] with { Holders = FindBest(placements[name], candidates, leaving.Contains(name)) };
+                var (placement, explanation) = (placements[name], explanations.GetValueOrDefault(name));
+                var best = FindBest(placement, explanation?.Candidates ?? [], leaving.Contains(name));
+                if (AvoidsStarvedMembers && explanation?.StarvedMembers is { } starved)
+                {
+                    best = starved.Contains(placement.Leader) ? [] : [.. best.Except(starved)];
+                }
+
+                placements[name] = placement with { Holders = best };
             }
         }
 

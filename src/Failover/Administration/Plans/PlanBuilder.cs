@@ -71,7 +71,11 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
         var isDrain = scope.Drained is not null;
         var movable = isDrain ? state : state with { Elections = state.Elections.With([.. WithoutObstacles(state, guarded)]) };
         var rewoundNames = rewound.Select(election => election.Name).ToHashSet();
-        var moves = await new MovePlanner(names => ExplainAsync(names, rewoundNames, cancellationToken), scope.Drained, time)
+        var planner = new MovePlanner(names => ExplainAsync(names, rewoundNames, cancellationToken), scope.Drained, time)
+        {
+            AvoidsStarvedMembers = !scope.Approves,
+        };
+        var moves = await planner
             .PlanAsync(movable, isDrain ? guarded : begun, name => !isDrain && scope.Includes(name), first, cancellationToken)
             .ConfigureAwait(false);
         PlannedGroup[] groups = scope.Approves ? [.. FindGroups(state, guarded)] : [];
