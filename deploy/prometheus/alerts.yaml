@@ -110,6 +110,11 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations: { summary: "Members that cannot read the keys of {{ $labels.failover_election }}: {{ $value }}." }
+      - alert: AuditSinkFails
+        expr: failover_audit_sink_failing > 0
+        for: 2m
+        labels: { severity: ticket }
+        annotations: { summary: "{{ $labels.instance }} cannot archive the audit trail with {{ $labels.failover_sink }}." }
       - alert: CertificateEnds
         expr: failover_certificate_remaining_seconds < 0.1 * failover_certificate_lifetime_seconds
         labels: { severity: ticket }

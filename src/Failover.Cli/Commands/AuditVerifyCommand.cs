@@ -84,7 +84,7 @@ internal sealed class AuditVerifyCommand : CliCommand
             number++;
             if (!string.IsNullOrWhiteSpace(line))
             {
-                check.Add(Decode(line, file, number));
+                check.Add(Decode(line, file, number), number);
             }
         }
 
@@ -118,11 +118,30 @@ internal sealed class AuditVerifyCommand : CliCommand
         }
         else if (report.Intact)
         {
-            call.Printer.Line(
-                Piece.Good("Intact: "),
-                $"{CountText.Of(report.Records, "record")}, {Words.Number(report.First)} to {Words.Number(report.Last)}, " +
-                "with an unbroken hash chain.");
-            call.Printer.Line($"Last hash: {report.Head}");
+            PrintIntact(call.Printer, report);
         }
+    }
+
+    private static void PrintIntact(Printer printer, ChainReport report)
+    {
+        var scope = report.NewHistories.Count == 0
+            ? $", {Words.Number(report.First)} to {Words.Number(report.Last)},"
+            : $" in {Words.Number(report.NewHistories.Count + 1)} histories, each";
+        printer.Line(Piece.Good("Intact: "), $"{CountText.Of(report.Records, "record")}{scope} with an unbroken hash chain.");
+        if (report.Repeated > 0)
+        {
+            printer.Line($"Identical repetitions of earlier records: {Words.Number(report.Repeated)}.");
+        }
+
+        foreach (var history in report.NewHistories)
+        {
+            var cause = history.First == 1 ? "reinitialized" : "recovered";
+            printer.Line(
+                Piece.Warning($"A new history begins in line {Words.Number(history.Line)}, with record {Words.Number(history.First)}"),
+                $": the cluster was {cause}. The previous history ends with record {Words.Number(history.PreviousLast)}, " +
+                $"whose hash is {history.PreviousHead}.");
+        }
+
+        printer.Line($"Last hash: {report.Head}");
     }
 }

@@ -8,6 +8,9 @@ internal sealed record ChainReport
 
     public required long Records { get; init; }
 
+    /// <summary>How many of the records are identical to an earlier one.</summary>
+    public long Repeated { get; init; }
+
     /// <summary>The number of the first record, or 0 if there is none.</summary>
     public long First { get; init; }
 
@@ -15,6 +18,9 @@ internal sealed record ChainReport
 
     /// <summary>The hash of the last record, to store elsewhere for later comparison.</summary>
     public string? Head { get; init; }
+
+    /// <summary>The histories that follow the first one.</summary>
+    public IReadOnlyList<NewHistory> NewHistories { get; init; } = [];
 
     /// <summary>The first record that breaks the hash chain.</summary>
     public long? Broken { get; init; }

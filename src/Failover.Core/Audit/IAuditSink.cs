@@ -9,7 +9,7 @@ namespace Failover.Audit;
 /// delivery resumes with the first retained record after the number that <see cref="ReadLastNumberAsync"/> returns. A gap in the numbers
 /// means that the member was offline for longer than the cluster retains records, or that the sink fell 120,000 records behind. A call that
 /// throws is retried until it succeeds. Numbers can repeat only if the cluster was recovered or bootstrapped again while this member was
-/// running.
+/// running. If that happens while the member is stopped, give the sink new storage, or it skips the numbers that it already has.
 /// </remarks>
 public interface IAuditSink
 {

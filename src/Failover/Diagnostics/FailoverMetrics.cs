@@ -36,6 +36,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly GuardedMeter.Recorder<long> _requests;
     private readonly GuardedMeter.Recorder<long> _refusedRaftTerms;
     private readonly GuardedMeter.Recorder<long> _alerts;
+    private readonly GuardedMeter.Recorder<int> _failingAuditSinks;
     private readonly GuardedMeter.Recorder<long> _starvations;
     private readonly ElectionFlags _openRequests = new();
     private readonly ElectionFlags _openVacancies = new();
@@ -90,6 +91,8 @@ internal sealed class FailoverMetrics : IDisposable
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
         _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alert delivery attempts, by receiver and result.");
+        _failingAuditSinks = _meter.CreateUpDownCounter<int>(
+            "failover.audit_sink.failing", "{sink}", "Audit files and sinks whose latest call failed or hangs.");
         _starvations = _meter.CreateCounter<long>(
             "failover.thread_pool.starvations", "{starvation}", "Waits for the thread pool that outlasted the lease.");
         _meter.CreateObservableGauge("failover.voters", () => ObserveVoters(health => health.Total), "{voter}", "Voters of the cluster.");
@@ -176,6 +179,12 @@ internal sealed class FailoverMetrics : IDisposable
 
     public void AlertSent(string receiver, bool isDelivered) => _alerts.Record(1, _cluster, Receiver(receiver), AlertResult(isDelivered));
 
+    /// <summary>Initializes a sink's series to 0.</summary>
+    public void AuditSinkAdded(string sink) => _failingAuditSinks.Record(0, _cluster, Sink(sink));
+
+    /// <summary>Call it only when a sink begins or ceases to fail.</summary>
+    public void AuditSinkChanged(string sink, bool isFailing) => _failingAuditSinks.Record(isFailing ? 1 : -1, _cluster, Sink(sink));
+
     public void SnapshotSized(long bytes) => _snapshotSize.Record(bytes, _cluster);
 
     public void HandlerFailed(string election, string handler) =>
@@ -195,6 +204,8 @@ internal sealed class FailoverMetrics : IDisposable
         new(ElectionTag, NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : election);
 
     private static KeyValuePair<string, object?> Receiver(string receiver) => new("failover.receiver", receiver);
+
+    private static KeyValuePair<string, object?> Sink(string sink) => new("failover.sink", sink);
 
     private static KeyValuePair<string, object?> AlertResult(bool isDelivered) =>
         new("failover.alert.result", isDelivered ? "taken" : "failed");

@@ -60,6 +60,11 @@ internal static partial class OperatorLog
         "records are retained.")]
     public static partial void AuditGap(this ILogger logger, string sink, long first, long last);
 
+    [LoggerMessage(1522, LogLevel.Warning,
+        "The audit sink {Sink} ends with record {Last} of another history, because the cluster was reinitialized or recovered. The " +
+        "current history's records are appended, so record numbers repeat.")]
+    public static partial void AuditHistoryChanged(this ILogger logger, string sink, long last);
+
     [LoggerMessage(EventId = 1540, Message = "Election {Election} was removed by {Actor} ({Reason}).")]
     public static partial void ElectionRemoved(this ILogger logger, LogLevel level, string election, string actor, string reason);
 

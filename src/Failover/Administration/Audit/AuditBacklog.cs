@@ -39,6 +39,16 @@ internal sealed class AuditBacklog
         }
     }
 
+    /// <summary>Returns a record without discarding any, or null if neither the trail nor this buffer has it.</summary>
+    public AuditRecord? Find(long number, AuditTrail trail)
+    {
+        var retained = trail.Records.FirstOrDefault(record => record.Number == number);
+        lock (_gate)
+        {
+            return retained ?? _records.FirstOrDefault(record => record.Number == number);
+        }
+    }
+
     /// <summary>
     /// Discards the records up to the sink's last one, and returns the next contiguous batch. The trail is the only source of records that
     /// arrived in a snapshot.

@@ -16,23 +16,27 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
     /// <summary>Flushes the file to the disk. Tests replace it.</summary>
     internal Action<FileStream> Flush { get; init; } = DiskFlush.File;
 
-    public async ValueTask<long> ReadLastNumberAsync(CancellationToken cancellationToken)
+    public async ValueTask<long> ReadLastNumberAsync(CancellationToken cancellationToken) =>
+        (await ReadLastRecordAsync(cancellationToken).ConfigureAwait(false))?.Number ?? 0;
+
+    /// <summary>Returns the last record that was written, or null.</summary>
+    public async Task<AuditRecord?> ReadLastRecordAsync(CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
         {
-            return 0;
+            return null;
         }
 
         var file = Open(FileMode.Open);
         await using var fileDisposal = file.ConfigureAwait(false);
         if (!file.CanSeek)
         {
-            return 0;
+            return null;
         }
 
         RequireUtf8(file);
         using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
-        var last = 0L;
+        AuditRecord? last = null;
         for (var number = 1L; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
         {
             if (string.IsNullOrWhiteSpace(line))
@@ -42,8 +46,7 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 
             try
             {
-                var record = JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord) ?? throw new JsonException();
-                last = record.Number;
+                last = JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord) ?? throw new JsonException();
             }
             catch (JsonException error)
             {
