@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
+using System.Text.RegularExpressions;
 using Failover.AspNetCore;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
@@ -12,12 +13,18 @@ namespace Web;
 /// Authenticates the CLI by a bearer token from the setting <c>Operators:NAME</c>. An application that already has authentication defines
 /// the two policies with that instead.
 /// </summary>
-internal sealed class OperatorTokens(
+internal sealed partial class OperatorTokens(
     IConfiguration configuration, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
     public static void AddTo(WebApplicationBuilder builder)
     {
+        // Kubernetes and systemd pass on a reference to a missing variable as text, which anyone could guess.
+        if (Operators(builder.Configuration).FirstOrDefault(entry => Variable().IsMatch(entry.Value!.Trim())) is { } unexpanded)
+        {
+            throw new InvalidOperationException($"{unexpanded.Path} refers to a variable that was not expanded. Set it to the token.");
+        }
+
         if (Operators(builder.Configuration).Any())
         {
             builder.Services.AddAuthenticationCore(schemes => schemes.AddScheme<OperatorTokens>("token", displayName: null));
@@ -42,6 +49,9 @@ internal sealed class OperatorTokens(
 
         return Task.FromResult(AuthenticateResult.NoResult());
     }
+
+    [GeneratedRegex(@"\$\{\w+.*\}|\$\(\w+.*\)|^\$[A-Z_][A-Z0-9_]*$|^%\w+%$")]
+    private static partial Regex Variable();
 
     private static IEnumerable<IConfigurationSection> Operators(IConfiguration configuration) =>
         configuration.GetSection("Operators").GetChildren().Where(entry => !string.IsNullOrWhiteSpace(entry.Value));

@@ -32,6 +32,17 @@ public sealed partial class OperatorTokensTests
         }
     }
 
+    [Fact]
+    public async Task An_unexpanded_variable_stops_the_sample()
+    {
+        var environment = new Dictionary<string, string> { ["Operators__admin"] = "$(FAILOVER_ADMIN_TOKEN)" };
+        await using var web = new RunningSample("Web", [], environment, "--urls=http://127.0.0.1:0");
+
+        await Eventually.TrueAsync(
+            () => web.Output.Contains("Operators:admin refers to a variable", StringComparison.Ordinal) && web.HasExited,
+            () => web.Output);
+    }
+
     [GeneratedRegex(@"http://\S+")]
     private static partial Regex Url();
 }

@@ -63,9 +63,16 @@ internal static class StartupReport
     private static IEnumerable<string> WarningsOnIgnoredOptions(Call call, VoterHost host)
     {
         var (options, command) = (call.Options, call.Parse.CommandResult.Command.Name);
-        if (call.Get(options.Token) is { } token && host.Operators.Find(token) is null)
+        if (call.Get(options.Token) is { } token && TokenRegistry.FindProblem(token) is { } problem)
         {
-            yield return $"--token is ignored: {TokenRegistry.TokenRule}.";
+            yield return $"--token is ignored: {problem}.";
+        }
+
+        if (host.IgnoredPolicies is [var first, ..])
+        {
+            yield return $"Failover:Elections:{SafeText.Of(first)}:Promotion is ignored by {command}, because a policy comes from the " +
+                $"members that can lead. Configure {SafeText.Of(NameList.Of(host.IgnoredPolicies))} in the settings of the " +
+                "application, or run 'failover policy set'.";
         }
 
         if (call.Get(options.Certificate) is not null && !host.ServesHttps)

@@ -1,15 +1,14 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 
 namespace Failover.Cli.Serving;
 
 /// <summary>The operators and viewers, each with a unique token.</summary>
-internal sealed class TokenRegistry
+/// <remarks>Surrounding white space is not part of a token, because one that comes from a file usually ends with a line break.</remarks>
+internal sealed partial class TokenRegistry
 {
-    /// <summary>What a valid token looks like.</summary>
-    public const string TokenRule = "a token needs at least 16 ASCII characters, without spaces";
-
     /// <summary>The name under which the audit trail records the holder of the token from the command line.</summary>
     private const string DefaultOperator = "operator";
 
@@ -41,12 +40,26 @@ internal sealed class TokenRegistry
             }
         }
 
-        if (operatorToken is not null && IsValid(operatorToken) && registry.Find(operatorToken) is null)
+        if (operatorToken is not null && FindProblem(operatorToken) is null && registry.Find(operatorToken) is null)
         {
             registry._holders.Add((DigestOf(operatorToken), new TokenHolder(DefaultOperator, true)));
         }
 
         return registry;
+    }
+
+    /// <summary>Returns why a text cannot be a token, without quoting it, or null if it can.</summary>
+    public static string? FindProblem(string text)
+    {
+        var token = text.Trim();
+        if (Variable().IsMatch(token))
+        {
+            return "it refers to a variable that was not expanded, so anyone who knows the variable's name could sign in";
+        }
+
+        return token.Length >= MinTokenLength && PlainText.IsVisibleAscii(token)
+            ? null
+            : $"a token needs at least {MinTokenLength} ASCII characters, without spaces";
     }
 
     /// <summary>Returns the token's holder, or null if it is unknown.</summary>
@@ -63,9 +76,9 @@ internal sealed class TokenRegistry
             throw Invalid(SafeText.Of(key), "cannot be recorded in the audit trail", "Use a name of 1 to 200 printable characters.");
         }
 
-        if (!IsValid(token))
+        if (FindProblem(token) is { } problem)
         {
-            throw Invalid(key, $"is not valid: {TokenRule}", "To generate one, run: openssl rand -hex 16");
+            throw Invalid(key, $"is not valid: {problem}", "Set it to the token itself. To generate one, run: openssl rand -hex 16");
         }
 
         if (_holders.Exists(entry => entry.Holder.Name.Equals(holder.Name, StringComparison.OrdinalIgnoreCase)) || Find(token) is not null)
@@ -76,9 +89,17 @@ internal sealed class TokenRegistry
         _holders.Add((DigestOf(token), holder));
     }
 
-    private static bool IsValid(string token) => token.Length >= MinTokenLength && PlainText.IsVisibleAscii(token);
-
     private static CliException Invalid(string key, string problem, string fix) => CliException.Usage($"{key} {problem}.", fix);
 
-    private static byte[] DigestOf(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
+    private static byte[] DigestOf(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token.Trim()));
+
+    /// <summary>
+    /// Matches ${NAME}, ${NAME:-default} and $(NAME) anywhere. The forms that a random password could contain, $NAME, %NAME%, $(command)
+    /// and {{template}}, match only as the whole token.
+    /// </summary>
+    [GeneratedRegex("""
+        \$\{[A-Za-z_]\w*([:?+=-][^}]*)?\} | \$\([A-Za-z_]\w*\)
+        | ^["']?( \$(env:)?[A-Z_][A-Z0-9_]* | %[A-Za-z_]\w*% | \$\(.+\) | \$?\{\{.+\}\} )["']?$
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Variable();
 }

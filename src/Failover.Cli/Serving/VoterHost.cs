@@ -44,6 +44,7 @@ internal sealed class VoterHost : IAsyncDisposable
         MisplacedVoters.Check(builder.Configuration, options);
         Operators = TokenRegistry.Read(builder.Configuration, options.Token);
         AllowsAnonymous = options.AllowsAnonymous;
+        IgnoredPolicies = options.Run is null ? FindPolicies(builder.Configuration) : [];
 
         builder.Logging.AddFilter(HostCategory, level => _isStarted && level >= LogLevel.Warning);
         builder.Services.AddSystemd().AddWindowsService();
@@ -79,6 +80,9 @@ internal sealed class VoterHost : IAsyncDisposable
     public TokenRegistry Operators { get; }
 
     public bool AllowsAnonymous { get; }
+
+    /// <summary>The elections, sets and groups whose promotion settings have no effect, because this member is a witness.</summary>
+    public IReadOnlyList<string> IgnoredPolicies { get; }
 
     /// <summary>Whether at least one address uses HTTPS.</summary>
     public bool ServesHttps { get; }
@@ -126,6 +130,13 @@ internal sealed class VoterHost : IAsyncDisposable
     public Task WaitAsync(CancellationToken cancellationToken) => _app.WaitForShutdownAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    private static string[] FindPolicies(ConfigurationManager configuration) =>
+    [
+        .. configuration.GetSection("Failover:Elections").GetChildren()
+            .Where(election => election.GetSection(nameof(ElectionOptions.Promotion)).Exists())
+            .Select(election => election.Key),
+    ];
 
     private static WebApplication Build(WebApplicationBuilder builder)
     {

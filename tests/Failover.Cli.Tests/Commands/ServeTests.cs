@@ -104,6 +104,22 @@ public sealed class ServeTests : IDisposable
     }
 
     [Fact]
+    public async Task A_policy_in_the_settings_and_an_unexpanded_token_are_reported_as_ignored()
+    {
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        string[] ignored = ["--Failover:Elections:tenant:Promotion:Policy=operator-approved", "--token", "${FAILOVER_ADMIN_TOKEN}"];
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http=http://127.0.0.1:0", "--Failover:WarmUp=false", .. ignored]);
+
+        await voter.Out.WaitForAsync("Applications join with");
+        await stop.CancelAsync();
+        await run;
+
+        Assert.Contains("Failover:Elections:tenant:Promotion is ignored by serve", voter.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("--token is ignored: it refers to a variable", voter.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Only_configured_users_have_access()
     {
         using var stop = new CancellationTokenSource();
