@@ -23,7 +23,8 @@ internal sealed record MemberRow
         var led = status.Elections.Where(_ => status.Outage is null)
             .ToLookup(election => election.Leader?.Member, election => election.Name);
         var candidates = status.Elections.SelectMany(election => election.Candidates).Select(candidate => candidate.Member).ToHashSet();
-        var members = status.Members.Concat(Departed(status))
+        var members = status.Members.Where(member => !GeneratedName.IsGoneForGood(member))
+            .Concat(Departed(status))
             .OrderBy(member => member.IsJoined)
             .ThenBy(member => member.Name, StringComparer.Ordinal);
         return

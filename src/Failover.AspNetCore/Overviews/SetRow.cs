@@ -18,6 +18,9 @@ internal sealed record SetRow
     [Description("The number of partitions that each member leads.")]
     public required IReadOnlyDictionary<string, int> Leaders { get; init; }
 
+    [Description("The policy that all partitions have, or null if their policies differ in any setting.")]
+    public required PromotionPolicy? Policy { get; init; }
+
     [Description("Whether the matching partitions follow this row.")]
     public required bool IsExpanded { get; init; }
 
@@ -27,6 +30,7 @@ internal sealed record SetRow
         Condition = partitions.Min(partition => ElectionRow.ConditionOf(partition, isOutage)),
         Totals = ElectionTotals.Of(partitions, isOutage),
         Leaders = isOutage ? new Dictionary<string, int>() : ElectionSets.Summarize(partitions).Leaders,
+        Policy = partitions.All(partition => partition.Policy == partitions[0].Policy) ? partitions[0].Policy : null,
         IsExpanded = isExpanded,
     };
 }

@@ -2,6 +2,8 @@ namespace Failover.Cli.Commands;
 
 internal sealed class ElectionsCommand : CliCommand
 {
+    private static readonly TimeSpan RankingTimeout = TimeSpan.FromSeconds(3);
+
     private readonly SelectorOptions _selector;
 
     public ElectionsCommand()
@@ -21,7 +23,7 @@ internal sealed class ElectionsCommand : CliCommand
         switch (await _selector.ReadAndWarnAsync(call, call.IsJson ? scope.InFull() : scope, cancellationToken))
         {
             case Selection.One one:
-                Show(call, one.Election);
+                Show(call, one.Election, await ReadRankingAsync(call, one.Election, cancellationToken));
                 break;
             case Selection.Several several:
                 List(call, several.Status, several.Elections);
@@ -45,14 +47,39 @@ internal sealed class ElectionsCommand : CliCommand
         }
     }
 
-    private static void Show(Call call, ElectionStatus election)
+    /// <summary>Only the coordinator knows ranks, positions and leadership counts. Returns null if it cannot provide them now.</summary>
+    private static async Task<IReadOnlyList<CandidateReport>?> ReadRankingAsync(
+        Call call, ElectionStatus election, CancellationToken cancellationToken)
+    {
+        if (election.Outage is not null || election.Candidates.Count == 0)
+        {
+            return null;
+        }
+
+        // The election is known already, and must be shown promptly even while there is no coordinator.
+        using var deadline = new CancellationTokenSource(RankingTimeout, call.Clock);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        try
+        {
+            var route = $"elections/{Uri.EscapeDataString(election.Name)}/explain";
+            var explanation = await call.Client.GetFromAsync<Explanation>(call.Client.Current, route, linked.Token);
+            return explanation.Term == election.Term ? explanation.Candidates : null;
+        }
+        catch (Exception error) when (error is CliException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    private static void Show(Call call, ElectionStatus election, IReadOnlyList<CandidateReport>? ranking)
     {
         if (call.IsJson)
         {
-            call.Printer.Json(election, FailoverJson.Default.ElectionStatus);
+            var candidates = ranking?.OrderBy(candidate => candidate.Member, StringComparer.Ordinal).ToArray() ?? election.Candidates;
+            call.Printer.Json(election with { Candidates = candidates }, FailoverJson.Default.ElectionStatus);
             return;
         }
 
-        ElectionView.Print(call.Printer, election, call.Clock);
+        ElectionView.Print(call.Printer, election, call.Clock, ranking);
     }
 }

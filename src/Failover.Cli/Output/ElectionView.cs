@@ -33,7 +33,8 @@ internal static class ElectionView
         return Piece.Warning(string.Join("; ", notes));
     }
 
-    public static void Print(Printer printer, ElectionStatus election, TimeProvider clock)
+    /// <summary>Prints the election. The ranking is the coordinator's list of its candidates, if that is known.</summary>
+    public static void Print(Printer printer, ElectionStatus election, TimeProvider clock, IReadOnlyList<CandidateReport>? ranking = null)
     {
         printer.Line(
             Piece.Election(election.Name),
@@ -64,7 +65,15 @@ internal static class ElectionView
         }
 
         printer.Line();
-        Candidates(printer, election.Candidates, election.PassedOver);
+        if (ranking is null && election.Candidates.Count > 0)
+        {
+            UnrankedCandidates(printer, election);
+        }
+        else
+        {
+            Candidates(printer, ranking ?? [], election.PassedOver);
+        }
+
         if (election.History.Count > 0)
         {
             printer.Line();
@@ -131,6 +140,23 @@ internal static class ElectionView
                 Words.Time(term.At),
                 VacancyText.Before(term.Cause, term.VacantMs),
                 Words.VacantBefore(term));
+        }
+
+        printer.Grid(grid);
+    }
+
+    /// <summary>Omits the columns that a status lacks, because only the coordinator knows them.</summary>
+    private static void UnrankedCandidates(Printer printer, ElectionStatus election)
+    {
+        var grid = new Grid("CANDIDATE", "SESSION", "PRIORITY", "LABELS", "OBJECTION") { Optional = ["SESSION", "LABELS", "PRIORITY"] };
+        foreach (var candidate in election.Candidates)
+        {
+            grid.Add(
+                Piece.Strong(candidate.Member),
+                Words.Session(candidate.Session),
+                Words.Number(candidate.Priority),
+                Words.Labels(candidate.Labels),
+                Objection(candidate, election.PassedOver));
         }
 
         printer.Grid(grid);

@@ -7,10 +7,10 @@ internal static class MemberView
     public static void Print(
         Printer printer, ClusterStatus status, StatusSummary summary, int maxRows = int.MaxValue, params string[] optionalColumns)
     {
-        var members = status.Members;
+        var members = status.Members.Where(member => !GeneratedName.IsGoneForGood(member)).ToList();
         var shown = members.Count <= maxRows
             ? members
-            : [.. members.OrderBy(member => (member.IsJoined, member is { Unfit: null, Drained: null })).Take(maxRows)];
+            : [.. members.OrderBy(member => (member.IsJoined, HasLeft(member), member is { Unfit: null, Drained: null })).Take(maxRows)];
 
         var candidates = summary.Candidates.ToHashSet();
         var grid = new Grid("MEMBER", "SESSION", "CLUSTER ADDRESS", "ADDRESS", "LABELS", "LEADS", "NOTE") { Optional = optionalColumns };
@@ -38,6 +38,9 @@ internal static class MemberView
     private static bool IsDown(MemberStatus member, ClusterStatus status) =>
         member is { IsJoined: false, Session: null, Outage: null } || status.UnreachableVoters.Contains(member.Name);
 
+    /// <summary>A non-voting member that has stopped is listed only because its drain applies if it returns.</summary>
+    private static bool HasLeft(MemberStatus member) => member is { IsJoined: true, Session: null };
+
     private static string Leads(MemberStatus member, int count) => member.Leads.Count switch
     {
         0 => "-",
@@ -48,7 +51,11 @@ internal static class MemberView
     private static Piece Note(MemberStatus member, bool isDown, bool isCandidate)
     {
         List<string> notes = [];
-        if (member.IsJoined)
+        if (HasLeft(member))
+        {
+            notes.Add("non-voting, stopped");
+        }
+        else if (member.IsJoined)
         {
             notes.Add(member.CanGetVote ? "non-voting, can become a voter" : "non-voting");
         }
@@ -78,7 +85,7 @@ internal static class MemberView
             notes.Add($"unhealthy: {unfit}");
         }
 
-        var toneIfUp = member.Drained is null && member.Unfit is null ? Tone.Plain : Tone.Warning;
+        var toneIfUp = HasLeft(member) || member is { Drained: null, Unfit: null } ? Tone.Plain : Tone.Warning;
         var tone = isDown ? Tone.Bad : toneIfUp;
         return new Piece(string.Join("; ", notes), tone);
     }
@@ -87,7 +94,7 @@ internal static class MemberView
     {
         if (member.Session is not { } session)
         {
-            return Piece.Bad("none");
+            return HasLeft(member) ? Piece.Quiet("none") : Piece.Bad("none");
         }
 
         return member.Outage is null ? Piece.Good(session.ToString()) : Piece.Quiet($"last {session}");

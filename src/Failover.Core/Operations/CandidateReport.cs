@@ -3,6 +3,10 @@ using Failover.Sessions;
 namespace Failover.Operations;
 
 /// <summary>A candidate of an election, ranked or excluded.</summary>
+/// <remarks>
+/// Only the coordinator knows <see cref="Rank"/>, <see cref="Position"/> and <see cref="Leaderships"/>. They are set in an
+/// <see cref="Explanation"/> and in <see cref="Evidence"/>, but not in <see cref="ElectionStatus.Candidates"/>.
+/// </remarks>
 public sealed record CandidateReport
 {
     /// <summary>The name of the member.</summary>

@@ -98,6 +98,34 @@ public sealed class OverviewTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_set_has_a_policy_unless_its_elections_differ()
+    {
+        var stricter = Led.Policy with { Approvals = Led.Policy.Approvals + 1 };
+        Show(
+            Led with { Name = "device~a" },
+            Led with { Name = "device~b" },
+            Led with { Name = "tenant~a" },
+            Led with { Name = "tenant~b", Policy = stricter });
+
+        var rows = (await ReadAsync("overview")).GetProperty("rows");
+
+        Assert.Equal(Led.Policy.Name, NameOf(rows[0].GetProperty("set").GetProperty("policy")));
+        Assert.Equal(JsonValueKind.Null, rows[1].GetProperty("set").GetProperty("policy").ValueKind);
+    }
+
+    [Fact]
+    public async Task A_drained_member_that_stopped_is_listed_only_if_it_can_return()
+    {
+        var stopped = new MemberStatus { Name = "web-1", ClusterAddress = "", IsJoined = true, Drained = new("alice", "deploy", "key") };
+        Show(Led);
+        _host.Operations.Change(status => status with { Members = [stopped, stopped with { Name = "web-1-0a1b2c3d" }] });
+
+        var member = Assert.Single((await ReadAsync("overview")).GetProperty("members").EnumerateArray());
+
+        Assert.Equal("web-1", NameOf(member.GetProperty("status")));
+    }
+
+    [Fact]
     public async Task An_election_group_is_one_row_apart_from_an_election_of_its_name()
     {
         Show(Led with { Name = "tenant" }, Led with { Name = "tenant~a" }, Led with { Name = "tenant~b", Leader = null });

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Failover.Configuration;
 
 namespace Failover.Cli.Tests.Commands;
 
@@ -7,7 +8,7 @@ public sealed class QueryCommandTests
     [Theory]
     [InlineData("status", "GET /failover/status", "shop|coordinator n3|dispatcher|n1#4|3m 0s ago|operator-approved|n2:7101|zone=a")]
     [InlineData("elections", "GET /failover/status", "dispatcher|n1#4|5")]
-    [InlineData("elections dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
+    [InlineData("elections dispatcher", "GET /failover/status, GET /failover/elections/dispatcher, GET /failover/elections/dispatcher/explain", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
     [InlineData("members", "GET /failover/status", "n1|none|n3#3|coordinator")]
     [InlineData("requests", "GET /failover/status", "No pending promotion requests")]
     [InlineData("explain dispatcher", "GET /failover/elections/dispatcher, GET /failover/elections/dispatcher/explain", "n1 leads because|n2 would follow|it is drained")]
@@ -55,6 +56,55 @@ public sealed class QueryCommandTests
 
         using var json = JsonDocument.Parse(tool.Out.Text);
         Assert.Equal(count, json.RootElement.GetArrayLength());
+    }
+
+    [Fact]
+    public async Task An_election_shows_the_coordinators_ranks_and_leadership_counts()
+    {
+        var cluster = new FakeCluster();
+        cluster.Explanation = cluster.Explanation with
+        {
+            Candidates = [FakeCluster.Candidate("n2", 1) with { Position = 77 }, FakeCluster.Candidate("n1", 2) with { Leaderships = 3 }],
+        };
+        await using var member = await FakeMember.StartAsync(cluster);
+        var (text, json) = (new Tool(member), new Tool(member));
+
+        Assert.Equal(0, await text.RunAsync("elections", "dispatcher"));
+        Assert.Equal(0, await json.RunAsync("elections", "dispatcher", "-o", "json"));
+
+        Assert.Matches(@"RANK +SESSION +PRIORITY +POSITION +LEADS.*\nn2 +1 +n2#3 +10 +77 +0 .*\nn1 +2 +n1#3 +10 +0 +3 ", text.Out.Text);
+        Assert.Equal(3, JsonElement.Parse(json.Out.Text).GetProperty("candidates")[0].GetProperty("leaderships").GetInt32());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Without_a_coordinator_an_election_omits_the_columns_that_are_unknown(bool hangs)
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("GET elections/dispatcher/explain", hangs ? Reply.Hang() : Reply.Problem(503, OperatorOutcome.Unavailable, "none"));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("elections", "dispatcher", "--timeout", "1h"));
+
+        Assert.Matches(@"CANDIDATE +SESSION +PRIORITY +LABELS.*\nn1 ", tool.Out.Text);
+        Assert.Equal("", tool.Error.Text);
+    }
+
+    [Fact]
+    public async Task A_drained_member_that_stopped_is_listed_only_if_it_can_return()
+    {
+        var generated = DefaultMemberName.Create("web-7", 1);
+        var stopped = new MemberStatus { Name = "web1", ClusterAddress = "", IsJoined = true, Drained = new("alice", "deploy", "key") };
+        var cluster = new FakeCluster();
+        cluster.Members = [.. cluster.Members, stopped, stopped with { Name = generated }];
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("members"));
+
+        Assert.Matches("web1 .* non-voting, stopped; drained by alice", tool.Out.Text);
+        Assert.DoesNotContain(generated, tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -57,7 +57,7 @@ function commandsOf({ name, leader, pause, partition }, isOff) {
 
 const time = at => h('time', { datetime: at, title: at }, timeOf(at));
 
-function settingsOf(policy) {
+export function settingsOf(policy) {
   const settings = [
     policy.approvals > 1 ? `${policy.approvals} operators` : null,
     policy.automaticHandover ? 'planned handovers need no approval' : null,

@@ -5,10 +5,13 @@ import { successors } from './commands.js';
 import { forMember, forVoters } from './permissions.js';
 import { figure, labelsOf } from './words.js';
 
+/** Whether a non-voting member stopped after a drain. That was planned, and it is listed only because the drain applies if it returns. */
+export const hasLeft = member => member.isJoined && member.isUp === false && Boolean(member.drained);
+
 /** The members whose name, address or labels contain every word, worst first. */
 export function findMembers(members, text) {
   const words = text.toLowerCase().split(/\s+/);
-  const severity = member => [member.isUp === false && !member.isJoined, member.isUp === false && !member.drained, member.unfit, member.drained, !member.isJoined, true].findIndex(Boolean);
+  const severity = member => [member.isUp === false && !member.isJoined, member.isUp === false && !member.drained, member.unfit, member.drained && !hasLeft(member), !member.isJoined, !hasLeft(member), true].findIndex(Boolean);
   return members
     .filter(member => words.every(word => `${member.name} ${member.clusterAddress} ${labelsOf(member.labels)}`.toLowerCase().includes(word)))
     .sort((a, b) => severity(a) - severity(b));
@@ -22,7 +25,7 @@ export const memberTable = (members, status, leaseMs) => (members.length === 0
       h('th', { scope: 'col' }, h('span', { class: 'hidden-text' }, 'Actions')))),
     h('tbody', null, members.map(member => row(member, status, leaseMs)))));
 
-const row = (member, status, leaseMs) => h('tr', { 'data-key': member.name, class: member.isUp === false ? 'down' : null },
+const row = (member, status, leaseMs) => h('tr', { 'data-key': member.name, class: member.isUp === false && !hasLeft(member) ? 'down' : null },
   h('th', { scope: 'row', class: 'name' },
     h('span', { class: `swatch member-${status.members.indexOf(member) % 7}`, 'aria-hidden': 'true' }), bdi(member.name),
     member.isUp && member.session ? h('p', { class: 'aside' }, `session ${member.session.incarnation}`,
@@ -43,7 +46,7 @@ const row = (member, status, leaseMs) => h('tr', { 'data-key': member.name, clas
 
 function stateBadge(member) {
   const [kind, text] = member.isUp === null ? ['plain', 'Unknown']
-    : !member.isUp ? [member.isJoined && member.drained ? 'plain' : 'bad', 'Down']
+    : !member.isUp ? (hasLeft(member) ? ['plain', 'Stopped'] : ['bad', 'Down'])
       : member.unfit ? ['bad', 'Unhealthy']
         : member.drained ? ['warn', 'Drained'] : ['good', 'Up'];
   return h('span', { class: `state-badge ${kind}` }, text);

@@ -2,6 +2,7 @@
 
 import { s, update } from './dom.js';
 import { displayName } from './keys.js';
+import { hasLeft } from './members.js';
 import { count, figure } from './words.js';
 
 const CARD = { width: 148, height: 66 };
@@ -12,7 +13,7 @@ const EDGE = 2;
 export function drawPicture(figure, room, status, lease) {
   const coordinator = status.hasSession ? status.members.find(member => member.name === status.coordinator) : null;
   const top = coordinator ?? status.members.find(member => member.name === status.member) ?? status.members[0];
-  const others = status.members.filter(member => member !== top);
+  const others = status.members.filter(member => member !== top && !hasLeft(member));
   const width = others.length * (CARD.width + GAP.x) - GAP.x + 2 * EDGE;
   figure.hidden = others.length === 0 || width > room;
   if (figure.hidden) {
@@ -28,7 +29,7 @@ export function drawPicture(figure, room, status, lease) {
 }
 
 const describe = (status, coordinator) =>
-  `The cluster. ${status.members.map(member => `${member.name}: ${roleOf(member, member === coordinator)}, ${activityOf(member)}`).join('. ')}.`;
+  `The cluster. ${status.members.filter(member => !hasLeft(member)).map(member => `${member.name}: ${roleOf(member, member === coordinator)}, ${activityOf(member)}`).join('. ')}.`;
 
 function link(from, to, isUp) {
   const [start, middle] = [EDGE + CARD.height, EDGE + CARD.height + GAP.y / 2];

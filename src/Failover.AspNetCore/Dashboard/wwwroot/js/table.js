@@ -1,7 +1,7 @@
 // The table of elections, its filters and its pages.
 
 import { h, bdi } from './dom.js';
-import { commandButton, electionDetails } from './elections.js';
+import { commandButton, electionDetails, settingsOf } from './elections.js';
 import { displayName } from './keys.js';
 import { mayOperate, mayOperateAny, seesAll } from './permissions.js';
 import { nextStepButton } from './requests.js';
@@ -88,12 +88,17 @@ function setRows(set, { outage }) {
       cell('select'),
       nameCell(set.name, set.isExpanded, h('span', { class: 'aside' }, count(elections, isGroup ? 'election' : 'partition'))),
       cell('state', stateBadge(set.condition)),
-      h('td', { class: 'leader', colspan: 4, title: leaders.join(', ') },
+      h('td', { class: 'leader', colspan: 3, title: leaders.join(', ') },
         h('strong', null, `${figure(led)} of ${figure(elections)} led`),
         leaders.length > 0 ? ['; ', bdi(leaders.slice(0, MAX_LEADERS).join(', ')), more] : null),
+      cell('policy', policyOfSet(set)),
       cell('timeline', meter(led, elections)),
       cell('action', h('button', { type: 'button', disabled: Boolean(outage) || !mayOperateAny(), 'data-do': 'set-commands', 'data-name': set.name, 'aria-label': `Commands for ${set.name}` }, 'Commands …'))));
 }
+
+const policyOfSet = ({ policy }) => (policy
+  ? h('span', { title: `${policy.name}${settingsOf(policy) ?? ''}` }, bdi(policy.name))
+  : h('span', { title: 'The policies of its elections differ.' }, 'mixed'));
 
 const cell = (name, content) => h('td', { class: name }, content);
 

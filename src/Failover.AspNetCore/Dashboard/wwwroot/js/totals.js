@@ -2,6 +2,7 @@
 
 import { h, s, bdi } from './dom.js';
 import { displayName } from './keys.js';
+import { hasLeft } from './members.js';
 import { count, figure, lasting } from './words.js';
 
 const DEFAULT_CLUSTER = 'failover';
@@ -46,7 +47,8 @@ function votersTile({ voters, members, outage }) {
     h('span', { class: 'pips', 'aria-hidden': 'true' }, all.map(member => h('span', { class: { true: 'up', false: 'down' }[member.isUp] }))));
 }
 
-function membersTile({ members, coordinator, hasSession }) {
+function membersTile({ members: listed, coordinator, hasSession }) {
+  const members = listed.filter(member => !hasLeft(member));
   const down = members.filter(member => member.isUp === false);
   const problems = [['unhealthy', member => member.unfit], ['drained', member => member.drained]]
     .map(([word, test]) => [members.filter(test).length, word]).filter(([number]) => number > 0).map(problem => problem.join(' '));
