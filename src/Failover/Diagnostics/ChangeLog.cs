@@ -13,7 +13,7 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
     private readonly Lock _gate = new();
 
     /// <summary>The waiting changes by kind and election. Kinds are in order of arrival, and none is empty.</summary>
-    private readonly OrderedDictionary<string, Dictionary<string, ElectionChange>> _kinds = [];
+    private readonly OrderedDictionary<Slot, Dictionary<string, ElectionChange>> _kinds = [];
 
     /// <summary>The elections that are expected to get a new leader at any moment.</summary>
     private readonly HashSet<string> _inProgress = [];
@@ -37,15 +37,11 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
     {
         lock (_gate)
         {
-            if (WouldReorder(change))
-            {
-                Flush();
-            }
-
-            if (!_kinds.TryGetValue(change.Kind, out var changes))
+            var slot = ChooseSlot(change);
+            if (!_kinds.TryGetValue(slot, out var changes))
             {
                 changes = [];
-                _kinds.Add(change.Kind, changes);
+                _kinds.Add(slot, changes);
             }
 
             changes.Add(change.Election, change);
@@ -57,10 +53,8 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
     {
         lock (_gate)
         {
-            if (_kinds.TryGetValue(kind, out var changes) && changes.Remove(election) && changes.Count == 0)
-            {
-                _kinds.Remove(kind);
-            }
+            Withdraw(new Slot(kind, IsSecond: false), election);
+            Withdraw(new Slot(kind, IsSecond: true), election);
         }
     }
 
@@ -156,10 +150,40 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
         return isOnlyElection ? TimeSpan.Zero : QuietTime;
     }
 
-    /// <summary>Whether the change would be logged before an earlier one of its election. Kinds are logged in order of arrival.</summary>
-    private bool WouldReorder(ElectionChange change)
+    private void Withdraw(Slot slot, string election)
     {
-        var index = _kinds.IndexOf(change.Kind);
+        if (_kinds.TryGetValue(slot, out var changes) && changes.Remove(election) && changes.Count == 0)
+        {
+            _kinds.Remove(slot);
+        }
+    }
+
+    /// <summary>
+    /// Keeps each election's changes in order with a second summary of the kind, and flushes only if that is not enough. A flush alone
+    /// would repeat for every election if two kinds alternate, as when promotions arrive after the lease has ended.
+    /// </summary>
+    private Slot ChooseSlot(ElectionChange change)
+    {
+        var first = new Slot(change.Kind, IsSecond: false);
+        var second = new Slot(change.Kind, IsSecond: true);
+        if (!_kinds.ContainsKey(second))
+        {
+            return WouldReorder(first, change) ? second : first;
+        }
+
+        if (!WouldReorder(second, change))
+        {
+            return second;
+        }
+
+        Flush();
+        return first;
+    }
+
+    /// <summary>Whether the change would be logged before an earlier one of its election. Kinds are logged in order of arrival.</summary>
+    private bool WouldReorder(Slot slot, ElectionChange change)
+    {
+        var index = _kinds.IndexOf(slot);
         if (index < 0)
         {
             return false;
@@ -173,4 +197,7 @@ internal sealed class ChangeLog(TimeProvider timeProvider)
         _timer?.Dispose();
         _timer = null;
     }
+
+    /// <summary>Identifies the changes that share a summary. A batch has at most two summaries of a kind.</summary>
+    private readonly record struct Slot(string Kind, bool IsSecond);
 }
