@@ -28,6 +28,18 @@ public sealed class FailureReasonTests
         Assert.DoesNotContain("majority", tool.Error.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Docker's proxy closes each connection until the member listens.</summary>
+    [Fact]
+    public async Task A_connection_that_closes_without_a_response_may_belong_to_a_starting_member()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member.Always("GET status", Reply.Cut()));
+
+        Assert.Equal(3, await tool.RunAsync("status", "--timeout", "1h"));
+
+        Assert.Matches("as by Docker, the member may still be starting.*cluster port", tool.Error.Text.ReplaceLineEndings(" "));
+    }
+
     [Fact]
     public async Task The_timeout_option_also_applies_to_connecting()
     {
