@@ -26,6 +26,9 @@ internal sealed class TestAuthority
     /// <summary>The CA issuer URL to put into issued certificates; null for none.</summary>
     public Uri? PublishedAt { get; init; }
 
+    /// <summary>Whether issued certificates have only alternative names.</summary>
+    public bool OmitsSubject { get; init; }
+
     public X509Certificate2 Root => X509CertificateLoader.LoadCertificate(_root.RawData);
 
     /// <summary>Creates an intermediate CA.</summary>
@@ -38,7 +41,7 @@ internal sealed class TestAuthority
     public X509Certificate2 Issue(TimeSpan validFor, params string[] names)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest($"CN={names[0]}", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(OmitsSubject ? "" : $"CN={names[0]}", key, HashAlgorithmName.SHA256);
         var alternatives = new SubjectAlternativeNameBuilder();
         foreach (var name in names)
         {
@@ -52,7 +55,7 @@ internal sealed class TestAuthority
             }
         }
 
-        request.CertificateExtensions.Add(alternatives.Build());
+        request.CertificateExtensions.Add(alternatives.Build(critical: OmitsSubject));
         if (PublishedAt is { } address)
         {
             request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension([], [address.AbsoluteUri]));

@@ -28,6 +28,18 @@ internal static class CertificateNames
         return names.Count > 0 ? names : [certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false)];
     }
 
+    /// <summary>Names a certificate in the log. Some issuers, such as cert-manager and SPIRE, may leave the subject empty.</summary>
+    public static string Describe(X509Certificate2 certificate)
+    {
+        if (certificate.Subject.Length > 0)
+        {
+            return certificate.Subject;
+        }
+
+        var names = string.Join(", ", Read(certificate));
+        return names.Length > 0 ? $"for {names}" : $"with the serial number {certificate.SerialNumber}";
+    }
+
     private static List<string> Read(ReadOnlyMemory<byte> extension)
     {
         List<string> names = [];

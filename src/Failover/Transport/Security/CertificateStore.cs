@@ -105,7 +105,7 @@ internal sealed class CertificateStore : ICertificateValidity
         }
 
         (_accepted, _current, _warningsGiven) = (next, used, 0);
-        _logger.CertificatesChanged(next.Certificate.Subject, Expires.UtcDateTime);
+        _logger.CertificatesChanged(CertificateNames.Describe(next.Certificate), Expires.UtcDateTime);
         return null;
     }
 
@@ -115,7 +115,8 @@ internal sealed class CertificateStore : ICertificateValidity
         if (due > _warningsGiven)
         {
             _warningsGiven = due;
-            _logger.CertificateExpires(_current.Certificate.Subject, Expires.UtcDateTime, Math.Max(0, Remaining.TotalDays));
+            _logger.CertificateExpires(
+                CertificateNames.Describe(_current.Certificate), Expires.UtcDateTime, Math.Max(0, Remaining.TotalDays));
         }
     }
 }

@@ -33,6 +33,20 @@ public sealed class CertificateStoreTests : IDisposable
     }
 
     [Fact]
+    public async Task A_certificate_without_a_subject_is_logged_with_its_alternative_names()
+    {
+        var authority = new TestAuthority { OmitsSubject = true };
+        var current = new Credentials(authority.Issue("a"), [], [authority.Root]);
+        var store = new CertificateStore(() => current, _clock, _log);
+
+        current = new Credentials(authority.Issue(TimeSpan.FromDays(1), "a", "spiffe://shop/a"), [], [authority.Root]);
+        await store.RefreshAsync(Accept, Cancellation);
+
+        Assert.Contains("use the certificate for a, spiffe://shop/a, valid", Assert.Single(_log.Of(3050)), StringComparison.Ordinal);
+        Assert.Contains("The certificate for a, spiffe://shop/a expires", Assert.Single(_log.Of(3052)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Invalid_files_are_reported_on_the_second_check_and_the_previous_certificate_stays()
     {
         var current = new Credentials(_authority.Issue("a"), [], [_authority.Root]);
