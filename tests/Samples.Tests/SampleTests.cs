@@ -40,6 +40,8 @@ public sealed class SampleTests
         await LineAsync("contoso stopped");
         await SaveAsync("utf-16\r\nacme\r\n \r\n", Encoding.Unicode);
         await LineAsync("utf-16 started in term");
+        await SaveAsync("acme  # a note\nC# shop\t# another\n", Encoding.UTF8);
+        await LineAsync("C# shop started in term");
         await SaveAsync("", Encoding.ASCII);
         await sample.LineAsync("The tenant file is empty");
 
@@ -61,6 +63,23 @@ public sealed class SampleTests
                 return false;
             }
         });
+    }
+
+    /// <summary>The contents are bytes, written as Latin-1.</summary>
+    [Theory]
+    [InlineData("acme\r\nM\u00FCller\r\n", "Line 2 of the tenant file is in another encoding")]
+    [InlineData("acme\r\nn\0e\0w\0\r\0\n\0", "Line 2 of the tenant file is in another encoding")]
+    [InlineData("\u00FF\u00FEa\0\r\0\n\0next\r\n", "Line 2 of the tenant file is in another encoding")]
+    [InlineData("acme\nglobex #2\n", "Line 2 of the tenant file is ambiguous")]
+    public async Task Tenants_names_a_line_that_it_cannot_read_and_starts_no_tenant(string bytes, string message)
+    {
+        using var directory = new TempDirectory();
+        await File.WriteAllBytesAsync(directory.PathOf("tenants.txt"), Encoding.Latin1.GetBytes(bytes), Cancelled);
+        await using var sample = new RunningSample("Tenants", $"--Tenants={directory.PathOf("tenants.txt")}");
+
+        await sample.LineAsync(message);
+
+        Assert.DoesNotContain("started in term", sample.Output, StringComparison.Ordinal);
     }
 
     /// <summary>As docs/getting-started.md has it: first alone, then with two others, then one is killed.</summary>
