@@ -45,6 +45,9 @@ internal sealed record CoordinatorSettings
     /// </summary>
     public TimeSpan OrphanDelay { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>Whether this member has no webhook or command, so that it sends no notifications while it coordinates.</summary>
+    public bool LacksAlertReceiver { get; init; }
+
     /// <summary>How long a new coordinator waits for open sessions to reconnect before it promotes.</summary>
     public TimeSpan SettleTime { get; init; } = TimeSpan.FromMilliseconds(200);
 

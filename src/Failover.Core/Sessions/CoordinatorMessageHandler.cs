@@ -85,6 +85,11 @@ internal sealed class CoordinatorMessageHandler(
             output(new SessionOutput.KeySourceProblemsChanged([]));
         }
 
+        if (welcome.LacksAlertReceiver)
+        {
+            output(new SessionOutput.CoordinatorLacksAlertReceiver(channel.Coordinator!));
+        }
+
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
         renewals.Renew(now);
         candidacy.SendAll(lifecycle.Id);

@@ -140,6 +140,10 @@ internal abstract record SessionMessage
         /// <summary>See <see cref="Coordination.CoordinatorSettings.OrphanDelay"/>. Null from a release that retires no orphans.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? OrphanDelayMs { get; init; }
+
+        /// <summary>See <see cref="Coordination.CoordinatorSettings.LacksAlertReceiver"/>. False from a release that omits it.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool LacksAlertReceiver { get; init; }
     }
 
     /// <summary>From the coordinator: the session has ended. The member must repeat the handshake with a higher incarnation.</summary>

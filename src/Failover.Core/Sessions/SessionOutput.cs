@@ -45,6 +45,9 @@ internal abstract record SessionOutput
     /// <summary>The member has announced that it is no longer the coordinator in the Raft term.</summary>
     public sealed record CoordinatorSteppedDown(string Member, long RaftTerm) : SessionOutput;
 
+    /// <summary>The coordinator that accepted the session has no receiver for notifications.</summary>
+    public sealed record CoordinatorLacksAlertReceiver(string Member) : SessionOutput;
+
     /// <summary>The coordinator rejected the session for the given reason.</summary>
     public sealed record Rejected(string Reason) : SessionOutput;
 

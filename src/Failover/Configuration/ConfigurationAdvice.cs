@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Configuration;
@@ -9,10 +10,12 @@ internal static class ConfigurationAdvice
     /// <summary>Each check compares a name with all registered elections, of which there may be thousands.</summary>
     private const int MaxTypoChecks = 20;
 
-    public static IEnumerable<string> For(FailoverOptions options, FailoverRegistrations registrations, IHostEnvironment? environment) =>
+    public static IEnumerable<string> For(
+        FailoverOptions options, FailoverRegistrations registrations, IHostEnvironment? environment, IConfiguration? host) =>
         [.. OnMembers(options, registrations.SectionPath, environment), .. registrations.Warnings,
             .. OnAddresses(options, registrations.SectionPath), .. OnElections(options, registrations),
-            .. IgnoredSettings.Describe(options, registrations.SectionPath)];
+            .. IgnoredSettings.Describe(options, registrations.SectionPath),
+            .. MisplacedSettings.Describe(options, host, registrations.SectionPath)];
 
     /// <summary>Running without settings is how everyone starts, so it is a warning only if there are signs of a mistake.</summary>
     public static string? NoticeFor(FailoverOptions options, string section, IHostEnvironment? environment) =>

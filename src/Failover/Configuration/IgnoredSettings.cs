@@ -1,3 +1,4 @@
+using Failover.Coordination.Leaderships;
 using Failover.Operations;
 
 namespace Failover.Configuration;
@@ -29,6 +30,16 @@ internal static class IgnoredSettings
         else if (promotion.RequestTimeout is null && promotion.OnRequestTimeout != Defaults.Promotion.OnRequestTimeout)
         {
             yield return new Ignored("Promotion:OnRequestTimeout", "the requests of", "never time out", "Promotion:RequestTimeout");
+        }
+
+        if (election.AutoBalance == true && !Balancer.AllowsBalancing(promotion.ToPolicy()))
+        {
+            var limit = promotion.Policy == PromotionPolicy.WithinLimitsName ? " with MostPromotions" : "";
+            yield return new Ignored(
+                nameof(election.AutoBalance),
+                "the policy of",
+                $"is {promotion.Policy}{limit}, under which only 'failover balance' spreads the leaderships",
+                $"Promotion:Policy to {PromotionPolicy.AutomaticName}");
         }
 
         if (election.ServiceFailureAction != ServiceFailureAction.Restart && FindRestartSetting(election) is { } delay)

@@ -17,6 +17,11 @@ internal static partial class SessionLog
     [LoggerMessage(EventId = 2004, Message = "Lost the connection to coordinator {Coordinator}: {Reason}.")]
     public static partial void LostCoordinator(this ILogger logger, LogLevel level, string coordinator, string reason);
 
+    [LoggerMessage(2005, LogLevel.Warning,
+        "This member has an alert receiver, but coordinator {Coordinator} has none. Only the coordinator reports elections and voters, " +
+        "so the receiver is notified of nothing but a lost majority. Set Failover:Alerts on every voter.")]
+    public static partial void CoordinatorLacksAlertReceiver(this ILogger logger, string coordinator);
+
     [LoggerMessage(EventId = 2100, Message = "This member is the coordinator in Raft term {RaftTerm}.")]
     public static partial void BecameCoordinator(this ILogger logger, LogLevel level, long raftTerm);
 

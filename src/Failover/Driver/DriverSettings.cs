@@ -70,6 +70,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
             Timing = settings.Timing,
             ProbeTimeout = settings.ProbeTimeout + ReportMargin,
             OrphanDelay = options.Alerts.NobodyLeadsFor,
+            LacksAlertReceiver = !options.Alerts.IsConfigured,
             NonVoterCommands = settings.NonVoterCommands,
             ResignationQuarantine = options.Quarantine.AfterResignation,
             ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,

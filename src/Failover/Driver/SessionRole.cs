@@ -18,6 +18,9 @@ internal sealed class SessionRole(
 {
     private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>The coordinators whose missing alert receiver was logged, so that a reconnection does not repeat the warning.</summary>
+    private readonly HashSet<string> _reportedCoordinators = [];
+
     /// <summary>Whether the end of the last session also ended a leadership, and was therefore logged as a failover.</summary>
     private bool _wasLeading;
 
@@ -71,6 +74,9 @@ internal sealed class SessionRole(
                 break;
             case SessionOutput.CoordinatorSteppedDown steppedDown:
                 link.OnCoordinatorSteppedDown(steppedDown.Member, steppedDown.RaftTerm);
+                break;
+            case SessionOutput.CoordinatorLacksAlertReceiver coordinator:
+                WarnOfMissingReceiver(coordinator.Member);
                 break;
             case SessionOutput.Rejected rejection:
                 logger.SessionRefused(rejection.Reason);
@@ -142,6 +148,15 @@ internal sealed class SessionRole(
         }
 
         context.Channels.Send(send.Channel, message);
+    }
+
+    /// <summary>A cluster without any receiver may rely on metrics, so only a member that has one reports the difference.</summary>
+    private void WarnOfMissingReceiver(string coordinator)
+    {
+        if (!context.Settings.Coordinator.LacksAlertReceiver && _reportedCoordinators.Add(coordinator))
+        {
+            logger.CoordinatorLacksAlertReceiver(coordinator);
+        }
     }
 
     private void ExtendLease(SessionOutput.ExtendLease extend)

@@ -96,6 +96,40 @@ public sealed class MissingSettingsTests
         Assert.Empty(Advice("Development", [.. settings, ($"Elections:orders:{other}", otherValue)]));
     }
 
+    [Theory]
+    [InlineData("operator-approved", null, true)]
+    [InlineData("automatic-within-limits", "MostPromotions", true)]
+    [InlineData("automatic-within-limits", "WithinLabel", false)]
+    [InlineData("automatic", null, false)]
+    public void AutoBalance_causes_a_warning_if_the_policy_prevents_it(string policy, string? limit, bool isLogged)
+    {
+        (string, string?)[] limits = limit is null ? [] : [($"Elections:orders:Promotion:{limit}", "3")];
+        (string, string?)[] promotion = [("Elections:orders:Promotion:Policy", policy), .. limits];
+
+        var advice = Advice("Development", [.. promotion, ("Elections:orders:AutoBalance", "true")]);
+
+        Assert.Equal(isLogged ? 1 : 0, advice.Count);
+        Assert.All(advice, text => Assert.Matches($"^Failover:Elections:orders:AutoBalance has no effect.* {policy}.*balance'", text));
+        Assert.Empty(Advice("Development", promotion));
+    }
+
+    [Theory]
+    [InlineData("Alerts:Webhook", "https://hooks.example/secret", "this member sends no notifications")]
+    [InlineData("Alerts:Command", "/usr/local/bin/secret", "this member sends no notifications")]
+    [InlineData("Tls:Authority", "secret.crt", "connections between members do not use TLS")]
+    [InlineData("Elections:orders:Promotion:Policy", "operator-approved", "the policy of orders is automatic")]
+    public void A_setting_outside_the_section_causes_a_warning_without_its_value(string key, string value, string effect) => Assert.Equal(
+        $"{key} is set outside the Failover section, so {effect}. If it is meant for Failover, move it to Failover:{key}.",
+        Assert.Single(AdviceForHost("Development", [(key, value)])));
+
+    [Fact]
+    public void The_application_may_have_its_own_settings_with_those_names() => Assert.Empty(AdviceForHost(
+        "Development",
+        [
+            ("Alerts:Webhook", "https://shop.example"), ("Failover:Alerts:Webhook", "https://hooks.example"), ("Tls:Port", "443"),
+            ("Elections:mayor:Promotion:Policy", "seniority"),
+        ]));
+
     [Fact]
     public void A_policy_given_as_the_value_of_its_section_is_rejected_with_the_right_key() => Assert.EndsWith(
         "Set Failover:Elections:orders:Promotion:Policy instead.",
@@ -110,10 +144,13 @@ public sealed class MissingSettingsTests
     public void A_setting_at_the_wrong_level_is_rejected_with_the_right_key(string key, string intended) => Assert.EndsWith(
         $"is not a setting; did you mean {intended}?", Assert.Single(OptionsTester.Errors((key, "x"))), StringComparison.Ordinal);
 
-    private static IReadOnlyList<string> Advice(string environment, params (string Key, string? Value)[] configuration)
+    private static IReadOnlyList<string> Advice(string environment, params (string Key, string? Value)[] configuration) =>
+        AdviceForHost(environment, configuration.Select(pair => ($"Failover:{pair.Key}", pair.Value)));
+
+    private static IReadOnlyList<string> AdviceForHost(string environment, IEnumerable<(string Key, string? Value)> configuration)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { EnvironmentName = environment, ContentRootPath = Root });
-        builder.Configuration.AddInMemoryCollection(configuration.Select(pair => KeyValuePair.Create($"Failover:{pair.Key}", pair.Value)));
+        builder.Configuration.AddInMemoryCollection(configuration.Select(pair => KeyValuePair.Create(pair.Key, pair.Value)));
         builder.Services.AddFailover(builder.Configuration.GetSection("Failover")).AddElection("orders");
         using var host = builder.Build();
         var settings = host.Services.GetRequiredService<ClusterSettings>();

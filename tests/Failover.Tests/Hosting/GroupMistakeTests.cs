@@ -34,6 +34,15 @@ public sealed class GroupMistakeTests : IDisposable
         { false, failover => failover.AddLeaderService<Unnamed>("billing") },
     };
 
+    public static TheoryData<bool, Action<IFailoverBuilder>> KeySources { get; } = new()
+    {
+        { true, failover => failover.Services.AddSingleton<IElectionKeySource, Source>() },
+        { true, failover => failover.Services.AddScoped<Source>() },
+        { true, failover => failover.Services.AddScoped<IElectionKeySource>(_ => new Source()) },
+        { false, failover => failover.UseKeys<Source>(Tenant, TimeSpan.FromSeconds(1)).Services.AddScoped<IElectionKeySource, Source>() },
+        { false, failover => failover.AddElectionGroup("device").UseKeys<Source>(Tenant, TimeSpan.FromSeconds(1)) },
+    };
+
     public void Dispose() => _logs.Dispose();
 
     [Theory]
@@ -70,6 +79,18 @@ public sealed class GroupMistakeTests : IDisposable
         harness.Elect(term: 1);
 
         await harness.Logs.WaitForAsync(1202, "declare the name with AddElectionGroup");
+    }
+
+    [Theory]
+    [MemberData(nameof(KeySources), DisableDiscoveryEnumeration = true)]
+    public void A_key_source_that_only_the_container_knows_is_logged(bool isLogged, Action<IFailoverBuilder> register)
+    {
+        using var host = Build(failover => register(failover.AddElectionGroup(Tenant)));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Equal(isLogged ? 1 : 0, _logs.Warnings.Count);
+        Assert.All(_logs.Warnings, warning => Assert.Matches("^1430 .*Source .*Register it with UseKeys", warning));
     }
 
     [Fact]

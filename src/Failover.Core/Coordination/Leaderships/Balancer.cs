@@ -199,7 +199,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
     }
 
     /// <summary>If automatic promotions are limited, they are reserved for failures.</summary>
-    private static bool AllowsBalancing(PromotionPolicy policy) =>
+    public static bool AllowsBalancing(PromotionPolicy policy) =>
         policy is { Name: PromotionPolicy.AutomaticName } or { Name: PromotionPolicy.WithinLimitsName, MostPromotions: null };
 
     private sealed class Group

@@ -240,8 +240,12 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private void Accept(Link link)
     {
         link.IsAccepted = true;
-        var orphanDelayMs = (int)context.Settings.OrphanDelay.TotalMilliseconds;
-        context.Send(link, new SessionMessage.Welcome(link.Id) { MaxFormat = DataFormat.Latest, OrphanDelayMs = orphanDelayMs });
+        context.Send(link, new SessionMessage.Welcome(link.Id)
+        {
+            MaxFormat = DataFormat.Latest,
+            OrphanDelayMs = (int)context.Settings.OrphanDelay.TotalMilliseconds,
+            LacksAlertReceiver = context.Settings.LacksAlertReceiver,
+        });
     }
 
     private void Reject(Link link, string reason)

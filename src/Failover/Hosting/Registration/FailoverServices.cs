@@ -83,7 +83,7 @@ internal static class FailoverServices
         var application = environment?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName;
         return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets, registrations.Groups)
         {
-            Advice = [.. ConfigurationAdvice.For(options, registrations, environment)],
+            Advice = [.. ConfigurationAdvice.For(options, registrations, environment, provider.GetService<IConfiguration>())],
             Notice = ConfigurationAdvice.NoticeFor(options, registrations.SectionPath, environment),
             PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });

@@ -57,6 +57,11 @@ internal sealed class RegistrationCheck(
             WarnIfRegistered(typeof(IAuditSink), nameof(builder.AddAuditSink));
         }
 
+        foreach (var unused in FindUnusedKeySources())
+        {
+            _logger.ServiceNeverCalled(unused.Name, nameof(builder.UseKeys));
+        }
+
         var settings = options.Value;
         string[] observed = [.. settings.Elections.Where(pair => !settings.IsCandidateOf(pair.Value)).Select(pair => pair.Key)];
         if (observed.Length > 0 && !settings.Witness)
@@ -126,6 +131,22 @@ internal sealed class RegistrationCheck(
             .Select(TypeOf)
             .Where(type => type.IsSubclassOf(typeof(LeaderService)) && !type.ContainsGenericParameters)
             .Where(type => !used.Any(service => service.IsAssignableFrom(type)))
+            .Distinct();
+    }
+
+    /// <summary>If every group has a key source, those may call the others.</summary>
+    private IEnumerable<Type> FindUnusedKeySources()
+    {
+        var used = builder.Registrations.KeySources;
+        if (used.Count > 0 && builder.Registrations.Groups.All(used.ContainsKey))
+        {
+            return [];
+        }
+
+        return builder.Services.Where(service => !service.IsKeyedService)
+            .Select(TypeOf)
+            .Where(type => type.IsAssignableTo(typeof(IElectionKeySource)))
+            .Where(type => !used.Values.Any(use => use.Type.IsAssignableFrom(type) || type.IsAssignableFrom(use.Type)))
             .Distinct();
     }
 
