@@ -88,6 +88,7 @@ internal sealed class FailoverCli
             {
                 HasClientCertificate = connection?.Handler.CertificateFile is not null,
             };
+            printer.KeyOption = call.HasClientCertificate ? GroupKeyOption.Name : GroupKeyOption.ShortName;
             await command.RunAsync(call, cancellationToken);
             return ExitCode.Done;
         }

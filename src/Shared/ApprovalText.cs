@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Failover.Shared;
 
-/// <summary>Describes how far the approval of promotion requests has come, in the same words for the CLI and the dashboard.</summary>
+/// <summary>Describes the progress of approvals, in the same words for the CLI and the dashboard.</summary>
 internal static class ApprovalText
 {
     /// <summary>The most variants that a summary of several requests names.</summary>
@@ -61,6 +61,23 @@ internal static class ApprovalText
             var others = CountText.Of(variants.Skip(MaxVariants).Sum(variant => variant.Value), "other approval");
             yield return $"Also voided: {others}; 'failover requests ELECTION' shows why.";
         }
+    }
+
+    /// <summary>The voided approvals and the plans that await an operator. None during an outage, when nothing can be approved.</summary>
+    public static IEnumerable<string> Notices(ClusterStatus status) => status.Outage is not null
+        ? []
+        : DescribeVoided([.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()])
+            .Concat(status.PendingPlans.Select(Describe));
+
+    private static string Describe(PendingPlan plan)
+    {
+        var progress = Progress(plan.ApprovedBy.Count, plan.ApprovalsNeeded, plan.ApprovedBy);
+        var deadline = plan.ExpiresAt.UtcDateTime.ToString("HH:mm", CultureInfo.InvariantCulture);
+        return plan.Member is { } member
+            ? $"The drain of {member} has {progress}, and {member} still leads. " +
+                $"Another operator must run 'failover drain {member} --approve --reason TEXT' before {deadline} UTC."
+            : $"A balance has {progress}, and nothing has moved. " +
+                $"Another operator must run 'failover balance --approve' with the same selection before {deadline} UTC.";
     }
 
     private static string Figure(int count) => count.ToString("N0", CultureInfo.InvariantCulture);

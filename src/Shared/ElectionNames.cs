@@ -83,7 +83,8 @@ internal static partial class ElectionNames
     /// <summary>Names the probable cause of an unknown name, as a clause without final punctuation; null if none is apparent.</summary>
     public static string? Hint(string typed, IEnumerable<string> elections)
     {
-        string[] grouped = [.. elections.Where(election => election.Contains(NameSyntax.GroupSeparator, StringComparison.Ordinal))];
+        string[] names = [.. elections];
+        string[] grouped = [.. names.Where(election => election.Contains(NameSyntax.GroupSeparator, StringComparison.Ordinal))];
         if (FindByKey(typed, grouped) is { } meant)
         {
             return KeyHint(meant);
@@ -101,6 +102,11 @@ internal static partial class ElectionNames
             || groups.Contains(group, StringComparer.OrdinalIgnoreCase))
         {
             return null;
+        }
+
+        if (names.Intersect([group, $"{group}.0"], StringComparer.OrdinalIgnoreCase).Any())
+        {
+            return $"'{group}' is an election or a partition set, not an election group, so it has no keys";
         }
 
         var others = groups.Length == 0 ? "" : $" (known groups: {string.Join(", ", groups.Take(MaxGroupsListed))})";

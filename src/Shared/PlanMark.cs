@@ -13,6 +13,10 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
 {
     public const string Balance = "balance";
 
+    /// <summary>Completes the error for a reason that <see cref="IsImitatedBy"/> matches.</summary>
+    public const string ReasonRule =
+        "must not end like the record of an approved drain or balance, '(drain of …, plan …)' or '(balance, plan …)'; reword its end";
+
     private const string Start = " (";
     private const string Drain = "drain of ";
     private const string SuccessorLabel = ", successor ";
@@ -23,7 +27,13 @@ internal sealed record PlanMark(string Subject, string Digest, DateTimeOffset? A
     /// </summary>
     public string? Successor { get; init; }
 
+    /// <summary>The member to drain, or null for a balance.</summary>
+    public string? Drained => Subject == Balance ? null : Subject[Drain.Length..];
+
     public static string DrainOf(string member) => Drain + member;
+
+    /// <summary>Whether a caller's reason would be read as a mark once it is stored, on one line and possibly after a prefix.</summary>
+    public static bool IsImitatedBy(string? reason) => reason is not null && Find($" {PlainText.OneLine(reason)}") is not null;
 
     /// <summary>Returns the mark at the end of a text, or null.</summary>
     public static PlanMark? Find(string? text)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Failover.Audit;
 
 namespace Failover.Shared;
@@ -21,6 +22,14 @@ internal static class PlanTexts
 
     public static bool IsCompletion(AuditRecord record) =>
         record.Refused && record.Detail?.StartsWith(CompletionPrefix, StringComparison.Ordinal) == true;
+
+    /// <summary>The note that holds an approval, without its mark.</summary>
+    public static string Approval(int approvalsNeeded, int handovers, string successors) =>
+        $"{ApprovalPrefix}{approvalsNeeded} operators must approve {CountText.Of(handovers, "handover")} to {successors}";
+
+    /// <summary>The number of operators that the record of an <see cref="Approval"/> requires, or 0 if it has none.</summary>
+    public static int ApprovalsNeededBy(AuditRecord approval) =>
+        int.TryParse(Describe(approval).Split(' ')[0], CultureInfo.InvariantCulture, out var needed) ? needed : 0;
 
     /// <summary>The note that ends the approvals of a balance.</summary>
     public static string Completion(IEnumerable<string> digests) => CompletionPrefix + string.Join(' ', digests);

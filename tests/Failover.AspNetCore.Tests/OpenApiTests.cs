@@ -220,7 +220,8 @@ public sealed class OpenApiTests : IAsyncLifetime
         }
         else if (value.ValueKind == JsonValueKind.Object && schema.TryGetProperty("properties", out var properties))
         {
-            string[] omittedIfUnset = ["automaticHandover", "partition", "group", "detectionMs", "awaitsKeySource", "serviceKeepsFailing"];
+            string[] omittedIfUnset =
+                ["automaticHandover", "partition", "group", "detectionMs", "awaitsKeySource", "serviceKeepsFailing", "hidesGroup"];
             var described = properties.EnumerateObject().Select(property => property.Name)
                 .Where(name => !omittedIfUnset.Contains(name) || value.TryGetProperty(name, out _));
             Assert.Equal(described.Order(), value.EnumerateObject().Select(property => property.Name).Order());

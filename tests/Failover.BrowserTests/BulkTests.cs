@@ -48,6 +48,42 @@ public sealed class BulkTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task The_banner_and_the_dialog_show_who_has_approved_and_whose_approval_was_voided()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 3, billing: 3);
+        await fleet.StartAsync();
+        await RequireAsync(approvals: 2);
+        await fleet.OpenRequestsAsync();
+        await ExecuteAsync(election => new OperatorCommand.Approve(
+            election.Name, election.Request!.Number, election.Request.Revision, null, false, Note("alice")));
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+
+        await Expect(page.Vacancies.Locator("strong")).ToHaveTextAsync("app-01 crashed; 3 elections await approval (1 of 2 approvals, by alice)");
+        await page.Vacancies.Locator("button").ClickAsync();
+        await Expect(page.Dialog.Locator("tbody tr").First).ToContainTextAsync("1 of 2 approvals, by alice");
+        await view.Page.Keyboard.PressAsync("Escape");
+
+        await RequireAsync(approvals: 3);
+        await Expect(page.Vacancies.Locator("strong")).ToContainTextAsync("(0 of 3 approvals)");
+        await Expect(view.Page.GetByText("alice's approval of 3 requests was voided, because the policy was changed to 3 approvals.")).ToBeVisibleAsync();
+        view.AssertClean();
+
+        static OperatorNote Note(string actor) => new(actor, "checked", Guid.NewGuid().ToString("N"));
+
+        Task RequireAsync(int approvals) =>
+            ExecuteAsync(election => new OperatorCommand.SetPolicy(election.Name, election.Policy with { Approvals = approvals }, Note("root")));
+
+        async Task ExecuteAsync(Func<ElectionStatus, OperatorCommand> create)
+        {
+            OperatorCommand[] commands = [.. fleet.Operations.Status.Elections.Select(create)];
+            Assert.True((await fleet.Operations.ExecuteAllAsync(commands, TestContext.Current.CancellationToken)).Done);
+        }
+    }
+
+    [Fact]
     public async Task A_command_applies_to_a_set_to_the_filters_or_to_the_checked_rows()
     {
         chromium.Require();

@@ -32,6 +32,9 @@ internal sealed record Overview
     [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]
     public required IReadOnlyList<string> RegistrationWarnings { get; init; }
 
+    [Description("Messages about voided approvals, and about drains and balances that await another operator.")]
+    public required IReadOnlyList<string> ApprovalNotices { get; init; }
+
     [Description("The totals of all elections that you may see, regardless of the filters.")]
     public required ElectionTotals Totals { get; init; }
 
@@ -76,6 +79,7 @@ internal sealed record Overview
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
             RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
+            ApprovalNotices = [.. ApprovalText.Notices(status)],
             Totals = ElectionTotals.Of(status.Elections, isOutage),
             Vacancies = [.. VacancySummary.Of(status).Select(VacancyLine.Of)],
             Selected = selected.Length,

@@ -1,8 +1,16 @@
+using Failover.Shared;
+
 namespace Failover.AspNetCore.Overviews;
 
 /// <summary>What an approval of a promotion request must specify, and its progress.</summary>
-internal sealed record RequestSummary(long Number, int Revision, string? Candidate, int Approvals, int ApprovalsNeeded)
+internal sealed record RequestSummary(
+    long Number, int Revision, string? Candidate, int Approvals, int ApprovalsNeeded, IReadOnlyList<string> ApprovedBy)
 {
-    public static RequestSummary Of(PromotionRequest request) =>
-        new(request.Number, request.Revision, request.Candidate?.Member, request.Approvals.Count, request.ApprovalsNeeded);
+    public static RequestSummary Of(PromotionRequest request) => new(
+        request.Number,
+        request.Revision,
+        request.Candidate?.Member,
+        ApprovalText.CountOf(request),
+        request.ApprovalsNeeded,
+        [.. ApprovalText.ApproversOf(request)]);
 }

@@ -8,8 +8,8 @@ namespace Failover.AspNetCore.Routing;
 internal static class TextRule
 {
     /// <summary>
-    /// Returns the reason as a single line, or null if there is none. Rejects a missing required reason, and one that is too long or
-    /// contains control characters.
+    /// Returns the reason as a single line, or null if there is none. Rejects a missing required reason, and one that is too long,
+    /// contains control characters, or would count as the approval of a drain or balance.
     /// </summary>
     public static string? ReadReason(string? text, bool isRequired)
     {
@@ -22,6 +22,11 @@ internal static class TextRule
         if (reason.Length > CommandLimits.Reason)
         {
             throw Reject($"'reason' has {reason.Length} characters; it may have {CommandLimits.Reason}");
+        }
+
+        if (PlanMark.IsImitatedBy(reason))
+        {
+            throw Reject($"'reason' {PlanMark.ReasonRule}");
         }
 
         return PlainText.IsPlain(reason)

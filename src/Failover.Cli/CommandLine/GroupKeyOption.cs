@@ -5,6 +5,12 @@ internal sealed class GroupKeyOption
 {
     public const string Name = "--group-key";
 
+    /// <summary>The name that the manual uses. It works only without a client certificate.</summary>
+    public const string ShortName = "--key";
+
+    /// <summary>Names the option in a parse error, when it is not yet known whether there is a client certificate.</summary>
+    public const string EitherName = $"{ShortName} ({Name} if you use a client certificate)";
+
     private readonly Option<string?> _key = new(Name)
     {
         Description = "The key of one election of the group, exactly as the application passes it. " +
@@ -34,6 +40,6 @@ internal sealed class GroupKeyOption
 
         return ElectionNames.NameOf(name ?? "", key) ?? throw CliException.Usage(
             "A key needs the name of exactly one election group, without wildcards or '~', and must be valid Unicode text.",
-            "For example: failover explain tenant --group-key ACME");
+            $"For example: failover explain tenant {call.Printer.KeyOption} ACME");
     }
 }

@@ -26,7 +26,7 @@ internal static class KnownNames
     };
 
     /// <summary>Returns advice for a name or a pattern that matches no election. The first line has the probable cause.</summary>
-    public static string[] ExplainUnmatched(string typed, ClusterStatus status)
+    public static string[] ExplainUnmatched(string typed, ClusterStatus status, Printer printer)
     {
         var selector = new ElectionSelector { Names = [typed] };
         if (status.RejectedRegistrations.FirstOrDefault(rejection => selector.MatchesName(rejection.Name)) is { } cause)
@@ -40,13 +40,25 @@ internal static class KnownNames
             return [problem];
         }
 
-        var byKey = $"To name an election by its key, specify its group and {GroupKeyOption.Name}.";
-        if (ElectionNames.Hint(typed, status.Elections.Select(election => election.Name)) is { } hint)
+        string[] stored = [.. status.Elections.Select(election => election.Name)];
+        if (ElectionNames.FindByKey(typed, stored) is { } meant)
+        {
+            return [$"To select the election of that key, write: {printer.ArgumentsOf(meant)}"];
+        }
+
+        var group = NameSyntax.GroupOf(typed);
+        if (FindPartition(typed, status) is { } partition)
+        {
+            return [$"{partition.Set} is a partition set, not an election group. That key belongs to its partition {partition.Election}."];
+        }
+
+        var byKey = $"To name an election by its key, specify its group and {printer.KeyOption}.";
+        if (ElectionNames.Hint(typed, stored) is { } hint)
         {
             return [$"{char.ToUpperInvariant(hint[0])}{hint[1..]}.", byKey];
         }
 
-        if (NameSyntax.GroupOf(typed) is { } group && NameSyntax.IsValid(group))
+        if (group is not null && NameSyntax.IsValid(group))
         {
             return [$"The group {group} has no such key. Keys are case-sensitive.", byKey];
         }
@@ -65,4 +77,18 @@ internal static class KnownNames
 
     /// <summary>Returns the cluster's spelling of a member's name. An unknown name is left for the cluster to reject.</summary>
     public static string FindMember(string typed, IEnumerable<string> names) => Spelling.MatchIgnoringCase(typed, names) ?? typed;
+
+    /// <summary>Returns the partition of a key that was passed with the name of a partition set instead of a group, or null.</summary>
+    private static PartitionInfo? FindPartition(string typed, ClusterStatus status)
+    {
+        var group = NameSyntax.GroupOf(typed);
+        if (ElectionNames.KeyOf(typed) is not { } key || status.Elections.Any(election => election.Group == group))
+        {
+            return null;
+        }
+
+        var sample = status.Elections.Select(election => election.Partition)
+            .FirstOrDefault(partition => string.Equals(partition?.Set, group, StringComparison.OrdinalIgnoreCase));
+        return sample is null ? null : new PartitionSet(sample.Set, sample.Count).GetPartition(key);
+    }
 }

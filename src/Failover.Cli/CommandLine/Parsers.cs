@@ -183,7 +183,7 @@ internal static class Parsers
         isOptional: true,
         value => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is [_, ..] names
             && names.All(pattern => NameSyntax.IsValidElection(pattern.Replace('*', 'x').Replace('?', 'x'))),
-        $" To name an election by its key, specify its group and {GroupKeyOption.Name}.");
+        $" To name an election by its key, specify its group and {GroupKeyOption.EitherName}.");
 
     public static Option<string?> NameOption(string name, string description, string helpName = "member")
     {

@@ -50,6 +50,9 @@ internal sealed class SelectorOptions
     /// <summary>Returns the argument as typed, or the election of its key, or an empty string.</summary>
     public string ArgumentOf(Call call) => _argument is not null && call.Get(_argument) is [_, ..] name ? _key.Apply(call, name)! : "";
 
+    /// <summary>The value of <c>--member</c>, or null.</summary>
+    public string? MemberOf(Call call) => call.Get(_member);
+
     /// <summary>Whether the argument or an option is specified.</summary>
     public bool IsSet(Call call) => !FromArgument(call).IsEmpty || !FromOptions(call).IsEmpty;
 
@@ -65,7 +68,7 @@ internal sealed class SelectorOptions
     {
         if (NameOf(call) is { } name && await call.FindElectionAsync(name, cancellationToken) is { } election)
         {
-            return new Selection.One(election);
+            return SelectOne(call, election);
         }
 
         return await SelectAsync(call, await call.GetCurrentStatusAsync(Limit(call, scope), cancellationToken), cancellationToken);
@@ -99,7 +102,20 @@ internal sealed class SelectorOptions
 
         // The status may lack the election's details, and an earlier release marks only the status with the outage.
         var election = await call.GetElectionAsync(found.Name, cancellationToken);
-        return new Selection.One(election with { Outage = election.Outage ?? found.Outage });
+        return SelectOne(call, election with { Outage = election.Outage ?? found.Outage });
+    }
+
+    private static Selection.One SelectOne(Call call, ElectionStatus election)
+    {
+        if (election.HidesGroup)
+        {
+            var group = ShellWords.Quote(NameSyntax.AllOf(election.Name));
+            call.Printer.Note(Piece.Warning(
+                $"{election.Name} is both an election and an election group. This name selects only the election. " +
+                $"To select the group, write {group}, or add {call.Printer.KeyOption} KEY for one of its keys."));
+        }
+
+        return new Selection.One(election);
     }
 
     /// <summary>Returns a test for an election, which does not require that any election matches.</summary>
@@ -114,8 +130,8 @@ internal sealed class SelectorOptions
     /// <exception cref="CliException">A name matches no election, or the member is unknown.</exception>
     public IReadOnlyList<ElectionStatus> Select(Call call, ClusterStatus status)
     {
-        var named = Select(FromArgument(call), status);
-        var narrowed = Select(FromOptions(call), status);
+        var named = Select(call, FromArgument(call), status);
+        var narrowed = Select(call, FromOptions(call), status);
         return [.. named.IntersectBy(narrowed.Select(election => election.Name), election => election.Name)];
     }
 
@@ -185,7 +201,7 @@ internal sealed class SelectorOptions
 
     /// <summary>Applies a selector, and adds spelling suggestions to its errors.</summary>
     /// <exception cref="CliException">A name matches no election, or the member is unknown.</exception>
-    public static IReadOnlyList<ElectionStatus> Select(ElectionSelector selector, ClusterStatus status)
+    private static IReadOnlyList<ElectionStatus> Select(Call call, ElectionSelector selector, ClusterStatus status)
     {
         try
         {
@@ -198,7 +214,8 @@ internal sealed class SelectorOptions
         }
         catch (ElectionSelectorException error) when (error is { Outcome: OperatorOutcome.NotFound, Value: { } name })
         {
-            throw NotFound($"No election matches '{name}'.", KnownNames.ExplainUnmatched(name, status));
+            var advice = KnownNames.ExplainUnmatched(name, status, call.Printer);
+            throw NotFound($"No election matches '{ElectionNames.Display(name)}'.", advice);
         }
         catch (ElectionSelectorException error)
         {

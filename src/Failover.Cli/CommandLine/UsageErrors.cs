@@ -66,7 +66,7 @@ internal static class UsageErrors
     {
         var command = parse.CommandResult.Command;
         var previous = parse.Tokens.TakeWhile(token => token.Value != typed).LastOrDefault(token => token.Type == TokenType.Option);
-        if (previous?.Value is "--reason" or "--key" or GroupKeyOption.Name)
+        if (previous?.Value is "--reason" or GroupKeyOption.ShortName or GroupKeyOption.Name)
         {
             return $" Quote values that contain spaces: {previous.Value} 'two words'.";
         }
@@ -83,7 +83,7 @@ internal static class UsageErrors
 
         return command.Arguments.Count == 0
             ? $" To select elections, use --name {ShellWords.Quote(typed)}."
-            : $" Separate several elections with commas, or pass a group's key with {GroupKeyOption.Name}.";
+            : $" Separate several elections with commas, or pass a group's key with {GroupKeyOption.EitherName}.";
     }
 
     private static string? Suggest(string? match) => match is null ? null : $" Did you mean {match}?";

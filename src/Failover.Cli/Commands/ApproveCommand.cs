@@ -26,7 +26,14 @@ internal sealed class ApproveCommand : DecisionCommand
     protected override BulkWording WordingOf(Call call)
     {
         var promotion = CandidateOf(call) is { } name ? $", and promote {name}" : "";
-        return BulkWording.ForRequests(count => $"Approve {count}, each at the revision shown{promotion}?", "approved");
+        var member = Selector.MemberOf(call);
+        string[] empty = member is null || CandidateOf(call) is not null
+            ? RequestView.DescribeNone(member)
+            : [.. RequestView.DescribeNone(member), $"To promote {member}, replace --member with --candidate."];
+        return BulkWording.ForRequests(count => $"Approve {count}, each at the revision shown{promotion}?", "approved", empty) with
+        {
+            Effect = approved => DescribeEffect(approved, call.Get(Change.DryRun)),
+        };
     }
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
@@ -39,7 +46,8 @@ internal sealed class ApproveCommand : DecisionCommand
 
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
-        var incomplete = elections.Count(election => election.Request!.Approvals.Count + 1 < election.Request.ApprovalsNeeded);
+        var incomplete = elections.Select(election => election.Request!)
+            .Count(request => ApprovalText.CountOf(request) + 1 < request.ApprovalsNeeded);
         if (elections.Count > 1 && incomplete > 0)
         {
             call.Printer.Note(Piece.Warning($"{CountText.Of(incomplete, "election")} will have no leader until another operator approves."));
@@ -61,7 +69,7 @@ internal sealed class ApproveCommand : DecisionCommand
             Next =
             [
                 "Choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
-                $"See why: failover explain {ShellWords.Quote(request.Election)}",
+                $"See why: failover explain {call.Printer.ArgumentsOf(request.Election)}",
             ],
         };
     }
@@ -76,5 +84,16 @@ internal sealed class ApproveCommand : DecisionCommand
             "approve",
             new ApproveBody { Request = request, Revision = revision, Candidate = candidate, Force = isForced },
             $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {action}{(isForced ? ", with force" : "")}?");
+    }
+
+    /// <summary>An approval has promoted if its result has a later term than the request.</summary>
+    private static Piece[] DescribeEffect(IReadOnlyList<ElectionReport> approved, bool isDryRun)
+    {
+        var promoted = approved.Count(report => report.Term > report.Before!.Term);
+        var waiting = approved.Count - promoted;
+        var promotions = $" {(isDryRun ? "Would be promoted" : "Promoted")}: {Words.Number(promoted)}.";
+        return waiting == 0
+            ? [Piece.Good(promotions)]
+            : [promotions, Piece.Bad($" Still without a leader until another operator approves: {Words.Number(waiting)}.")];
     }
 }

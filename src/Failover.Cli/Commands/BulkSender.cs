@@ -48,7 +48,11 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
     {
         var expected = step.Expected;
         var result = step.Objection is { } error ? new StepResult(error.Outcome, error.Message) : _results[expected.Election];
-        return new ElectionReport(expected.Election, expected.Request, expected.Revision, result.Outcome, result.Message);
+        return new ElectionReport(expected.Election, expected.Request, expected.Revision, result.Outcome, result.Message)
+        {
+            Before = step.Election,
+            Term = result.Term,
+        };
     }
 
     private async Task TryAsync(BulkStep[] steps, Func<Task> send)
@@ -84,7 +88,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
 
             foreach (var result in bulk.Results)
             {
-                _results[result.Election ?? ""] = new StepResult(result.Outcome, result.Message);
+                _results[result.Election ?? ""] = new StepResult(result.Outcome, result.Message, result.Term);
             }
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.NotFound)
@@ -102,7 +106,7 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
         var derived = BulkExecution.DeriveKey(key, $"{expected.Election} {expected.Request} {expected.Revision}")[..KeyLength];
         var plan = Plan.ForElection(expected.Election, step.Path, withCommonFields(step.SingleBody), prompt: "");
         var result = await call.Client.ExecuteAsync(plan.Route, plan.Body, derived, cancellationToken);
-        Record([step], result.Outcome, result.Message);
+        _results[expected.Election] = new StepResult(result.Outcome, result.Message, result.Term);
     }
 
     private void Record(BulkStep[] steps, OperatorOutcome? outcome, string message)
@@ -113,5 +117,5 @@ internal sealed class BulkSender(Call call, string key, Func<CommandBody, Comman
         }
     }
 
-    private sealed record StepResult(OperatorOutcome? Outcome, string Message);
+    private sealed record StepResult(OperatorOutcome? Outcome, string Message, long Term = 0);
 }

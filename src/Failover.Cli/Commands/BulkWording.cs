@@ -9,8 +9,8 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     /// <summary>What the command counts.</summary>
     public string Noun { get; private init; } = "election";
 
-    /// <summary>The output if nothing is selected.</summary>
-    public string Empty { get; private init; } = "No election matches the filter.";
+    /// <summary>The lines to print if nothing is selected.</summary>
+    public IReadOnlyList<string> Empty { get; init; } = ["No election matches the filter."];
 
     /// <summary>The advice after a failure.</summary>
     public string NextStep { get; private init; } = "To review the current state: failover status";
@@ -21,11 +21,14 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     /// <summary>A consequence to state after the command has changed an election, or null.</summary>
     public string? Consequence { get; init; }
 
+    /// <summary>Given the successes, states their effect after their count; null if the verb already states it.</summary>
+    public Func<IReadOnlyList<ElectionReport>, Piece[]>? Effect { get; init; }
+
     /// <summary>Returns the wording of a decision on promotion requests.</summary>
-    public static BulkWording ForRequests(Func<string, string> prompt, string verb) => new(prompt, verb)
+    public static BulkWording ForRequests(Func<string, string> prompt, string verb, IReadOnlyList<string> empty) => new(prompt, verb)
     {
         Noun = "request",
-        Empty = "No pending promotion requests.",
+        Empty = empty,
         NextStep = "To review those that are still open: failover requests",
     };
 }

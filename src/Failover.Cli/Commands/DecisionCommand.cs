@@ -93,7 +93,7 @@ internal abstract class DecisionCommand : ElectionCommand
                 Next =
                 [
                     $"Now: {ElectionView.Headline(election).Text}.",
-                    .. VacancyView.NextStep(election) is { } next ? [next] : Array.Empty<string>(),
+                    .. VacancyView.NextStep(call.Printer, election) is { } next ? [next] : Array.Empty<string>(),
                 ],
             };
         }

@@ -37,7 +37,7 @@ internal sealed class DrillCommand : ElectionCommand
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {
-        RequireLeader(election, "hand over");
+        RequireLeader(call, election, "hand over");
         return MakePlan(call, election.Name, CandidateOf(call, election));
     }
 

@@ -117,10 +117,26 @@ internal abstract class ElectionCommand : ClusterCommand
     }
 
     /// <summary>Returns the next steps for the election's current state.</summary>
-    protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) => [NextStepOf(election)];
+    protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) => [NextStepOf(call, election)];
+
+    /// <summary>Whether the election has a leader that one operator cannot replace, by a handover or by force.</summary>
+    protected static bool NeedsSeveralOperators(ElectionStatus election) =>
+        election is { Leader: not null, Policy: { Name: not PromotionPolicy.AutomaticName, Approvals: > 1 } };
+
+    /// <summary>Returns the steps that replace the leader of an election that <see cref="NeedsSeveralOperators"/>.</summary>
+    protected IReadOnlyList<string> AdviseResignation(Call call, ElectionStatus election)
+    {
+        var arguments = call.Printer.ArgumentsOf(election.Name);
+        var candidate = CandidateOf(call, election) is { } name ? $" --candidate {ShellWords.Quote(name)}" : "";
+        return
+        [
+            $"To replace the leader, make it resign: failover resign {arguments} --reason TEXT",
+            $"Then {Words.Number(election.Policy.Approvals)} operators must each run: failover approve {arguments}{candidate}",
+        ];
+    }
 
     /// <summary>Fails before the prompt if the command needs a leader and there is none.</summary>
-    protected static void RequireLeader(ElectionStatus election, string what)
+    protected static void RequireLeader(Call call, ElectionStatus election, string what)
     {
         if (election.Leader is null)
         {
@@ -128,7 +144,7 @@ internal abstract class ElectionCommand : ClusterCommand
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
-                Next = [$"Now: {ElectionView.Headline(election).Text}.", NextStepOf(election)],
+                Next = [$"Now: {ElectionView.Headline(election).Text}.", NextStepOf(call, election)],
             };
         }
     }
@@ -187,7 +203,7 @@ internal abstract class ElectionCommand : ClusterCommand
     private void PrintResults(Call call, BulkWording wording, ElectionReport[] reports)
     {
         var isDryRun = call.Get(Change.DryRun);
-        BulkResultView.Print(call.Printer, reports, wording.Verb, wording.Noun, isDryRun);
+        BulkResultView.Print(call.Printer, reports, wording, isDryRun);
         var hasChanged = !isDryRun && reports.Any(report => report.Outcome == OperatorOutcome.Done);
         if (hasChanged && !call.IsJson && wording.Consequence is { } consequence)
         {
@@ -210,7 +226,10 @@ internal abstract class ElectionCommand : ClusterCommand
         }
         else if (elections.Length == 0 && selection.Failures.Count == 0)
         {
-            call.Printer.Line(wording.Empty);
+            foreach (var line in wording.Empty)
+            {
+                call.Printer.Line(Advice.PiecesOf(line));
+            }
         }
 
         if (wording.LaterKeys is { } describe)
@@ -222,8 +241,8 @@ internal abstract class ElectionCommand : ClusterCommand
         }
     }
 
-    private static string NextStepOf(ElectionStatus election) =>
-        VacancyView.NextStep(election) ?? $"See why: failover explain {ShellWords.Quote(election.Name)}";
+    private static string NextStepOf(Call call, ElectionStatus election) =>
+        VacancyView.NextStep(call.Printer, election) ?? $"See why: failover explain {call.Printer.ArgumentsOf(election.Name)}";
 
     /// <summary>Returns the outage, if any. It replaces other advice, because a member without a majority has stale state.</summary>
     private static async Task<string?> FindOutageAsync(Call call, CancellationToken cancellationToken)

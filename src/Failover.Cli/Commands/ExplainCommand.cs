@@ -100,7 +100,7 @@ internal sealed class ExplainCommand : CliCommand
 
         if (explanation.NextStep is { } next && !next.StartsWith("explain ", StringComparison.Ordinal))
         {
-            call.Printer.Line("Next step: ", Piece.Command($"failover {next}"));
+            call.Printer.Line("Next step: ", Piece.Command(VacancyView.CommandOf(call.Printer, explanation.Election, next)));
         }
 
         call.Printer.Line();

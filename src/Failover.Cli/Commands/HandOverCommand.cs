@@ -38,11 +38,16 @@ internal sealed class HandOverCommand : ElectionCommand
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {
-        RequireLeader(election, "hand over");
+        RequireLeader(call, election, "hand over");
         return MakePlan(call, election.Name, CandidateOf(call, election));
     }
 
     protected override Plan MakePlan(Call call, string election) => MakePlan(call, election, CandidateOf(call));
+
+    protected override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
+        error.Outcome == OperatorOutcome.Conflict && NeedsSeveralOperators(election)
+            ? AdviseResignation(call, election)
+            : base.Advise(call, error, election);
 
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,

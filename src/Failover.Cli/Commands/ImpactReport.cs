@@ -28,7 +28,7 @@ internal static class ImpactReport
             printer.Note(new Piece($"{leader} leads {subject}{effect}.", prospect.Tone));
             if (prospect.Fix is "resume" or "explain")
             {
-                var selection = isOne || prospect.Fix == "explain" ? ShellWords.Quote(first) : $"--member {ShellWords.Quote(leader)}";
+                var selection = isOne || prospect.Fix == "explain" ? printer.ArgumentsOf(first) : $"--member {ShellWords.Quote(leader)}";
                 var purpose = prospect.Fix == "resume" ? "  To resume first: " : "  To see why: ";
                 printer.Note(purpose, Piece.Command($"failover {prospect.Fix} {selection}"));
             }
@@ -43,7 +43,7 @@ internal static class ImpactReport
         var awaiting = groups.Where(group => group.Key.Prospect.Fix == "hand-over").SelectMany(group => group).ToArray();
         if (awaiting is [{ Policy.Approvals: 1 } only])
         {
-            printer.Note("  To hand over first: ", Piece.Command($"failover hand-over {ShellWords.Quote(only.Name)}"));
+            printer.Note("  To hand over first: ", Piece.Command($"failover hand-over {printer.ArgumentsOf(only.Name)}"));
         }
         else if (handOver is not null && awaiting.Any(election => isDrain || election.Policy.Approvals == 1))
         {
@@ -168,7 +168,7 @@ internal static class ImpactReport
 
     private static void Print(Printer printer, long term, ElectionStatus now)
     {
-        var (name, shown) = (ShellWords.Quote(now.Name), ElectionNames.Display(now.Name));
+        var (name, shown) = (printer.ArgumentsOf(now.Name), ElectionNames.Display(now.Name));
         if (now.Leader is { } leader)
         {
             printer.Line(now.Term > term

@@ -13,30 +13,47 @@ internal abstract class MembershipCommand(string name, string description, param
         return plan;
     }
 
+    /// <summary>The result states how many voters may fail if all are up, so a voter that is down is reported after it.</summary>
+    protected sealed override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
+    {
+        await base.SendAsync(call, plan, key, cancellationToken);
+        if (!call.IsJson
+            && !call.Get(Change.DryRun)
+            && await TryReadStatusAsync(call, cancellationToken) is { Voters: { } voters }
+            && VoterText.Warning(voters) is { } warning)
+        {
+            call.Printer.Line(Piece.Warning($"That failure tolerance applies only once all voters are up. {warning}"));
+        }
+    }
+
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
     protected async Task ShowAddressAsync(Call call, string member, CancellationToken cancellationToken)
     {
-        if (Change.NeedsConfirmation(call))
+        if (Change.NeedsConfirmation(call) || await TryReadStatusAsync(call, cancellationToken) is not { } status)
         {
             return;
         }
 
-        try
+        var voters = status.Members.Where(known => !known.IsJoined).ToArray();
+        if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
         {
-            var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
-            var voters = status.Members.Where(known => !known.IsJoined).ToArray();
-            if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
-            {
-                call.Printer.Note(
-                    $"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
-            }
-        }
-        catch (CliException)
-        {
-            // The change has succeeded, and an operator who may make it need not be allowed to read the status.
+            call.Printer.Note($"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
         }
     }
 
     protected static Option<string?> AddressOption() => Parsers.AddressOption(
         "--address", "The member's cluster address. Default: its ClusterAddress setting, or an address at which it responds.");
+
+    private static async Task<ClusterStatus?> TryReadStatusAsync(Call call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
+        }
+        catch (CliException)
+        {
+            // The change has succeeded, and an operator who may make it need not be allowed to read the status.
+            return null;
+        }
+    }
 }

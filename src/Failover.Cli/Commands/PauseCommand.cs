@@ -20,6 +20,7 @@ internal sealed class PauseCommand : ElectionCommand
     protected override BulkWording WordingOf(Call call) => new(count => $"Pause {count}?", "paused", "already paused")
     {
         LaterKeys = group => $"Keys that the group {group} gains later are not paused.",
+        Effect = paused => [" ", .. DescribeLeaders([.. paused.Select(report => report.Before!)], Selector.WordsOf(call))],
     };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
@@ -29,6 +30,40 @@ internal sealed class PauseCommand : ElectionCommand
 
     protected override Plan MakePlan(Call call, string election) =>
         Plan.ForElection(election, "pause", new PauseBody { DurationMs = DurationMsOf(call) }, prompt: "");
+
+    protected override async Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var election = await call.GetElectionAsync(plan.Subject, cancellationToken);
+            call.Printer.Line(DescribeLeaders([election], call.Printer.ArgumentsOf(election.Name)));
+        }
+        catch (CliException)
+        {
+            // The election is paused, and an operator who may pause it need not be allowed to read it.
+            call.Printer.Line(Piece.Warning("A pause stops no leader. If there is one, its services keep running."));
+        }
+    }
+
+    /// <summary>States who keeps leading, because "paused" suggests that the work has stopped.</summary>
+    private static Piece[] DescribeLeaders(ElectionStatus[] elections, string selection)
+    {
+        string[] leaders = [.. elections.Select(election => election.Leader?.Member).OfType<string>()];
+        if (leaders.Length == 0)
+        {
+            return ["No member leads, and none is promoted until the pause ends."];
+        }
+
+        string[] distinct = [.. leaders.Distinct().Order(StringComparer.Ordinal)];
+        var subject = elections is [var only] ? ElectionNames.Display(only.Name) : $"{Words.Number(leaders.Length)} of them";
+        var verb = distinct is [_] ? "keeps" : "keep";
+        return
+        [
+            Piece.Warning($"{Words.List(distinct, max: 3)} {verb} leading {subject}, so the work continues."),
+            " To stop it: ",
+            Piece.Command($"failover resign {selection} --reason TEXT"),
+        ];
+    }
 
     private long? DurationMsOf(Call call) => (long?)call.Get(_for)?.TotalMilliseconds;
 }

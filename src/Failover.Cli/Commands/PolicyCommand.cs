@@ -53,6 +53,7 @@ internal abstract class PolicyCommand : ElectionCommand
 
             call.Printer.Grid(grid);
             WarnOfFormat(call, [election]);
+            WarnOfFewerApprovals(call, [election]);
             call.Printer.Line();
         }
 
@@ -63,6 +64,7 @@ internal abstract class PolicyCommand : ElectionCommand
     {
         GroupedGrid.Print(call.Printer, ["CHANGE"], elections.Select(election => (election.Name, new[] { Describe(election) })));
         WarnOfFormat(call, elections);
+        WarnOfFewerApprovals(call, elections);
 
         Piece Describe(ElectionStatus election) =>
             Compare(call, election).Where(setting => setting.Now != setting.Then).ToArray() is [_, ..] changes
@@ -72,12 +74,26 @@ internal abstract class PolicyCommand : ElectionCommand
 
     protected sealed override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
         error.Outcome == OperatorOutcome.Stale
-            ? ["To see the current policy:", $"failover policy show {ShellWords.Quote(election.Name)}"]
+            ? ["To see the current policy:", $"failover policy show {call.Printer.ArgumentsOf(election.Name)}"]
             : base.Advise(call, error, election);
 
     private IEnumerable<(string Option, string Now, string Then)> Compare(Call call, ElectionStatus election) =>
         PolicyView.Settings(election.Policy)
             .Zip(PolicyView.Settings(BodyOf(call, election).Policy), (now, then) => (now.Option, now.Value, then.Value));
+
+    private static int ApprovalsOf(PromotionPolicy policy) => policy.Name == PromotionPolicy.AutomaticName ? 0 : policy.Approvals;
+
+    private void WarnOfFewerApprovals(Call call, IReadOnlyList<ElectionStatus> elections)
+    {
+        var changes = elections.GroupBy(election => (Now: ApprovalsOf(election.Policy), Then: ApprovalsOf(BodyOf(call, election).Policy)));
+        foreach (var change in changes.Where(change => change.Key.Then < change.Key.Now))
+        {
+            var names = Words.Elections([.. change.Select(election => election.Name)], max: 2);
+            call.Printer.Line(Piece.Bad(
+                $"This lowers the required approvals of {names} from {Words.Number(change.Key.Now)} to {Words.Number(change.Key.Then)}. " +
+                "It needs no other operator's approval, and is recorded in the audit trail under your name."));
+        }
+    }
 
     private void WarnOfFormat(Call call, IReadOnlyList<ElectionStatus> elections)
     {

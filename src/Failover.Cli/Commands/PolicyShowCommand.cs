@@ -52,7 +52,7 @@ internal sealed class PolicyShowCommand : CliCommand
             Piece.Election(election.Name),
             $", policy revision {Words.Number(election.PolicyRevision)}: ",
             PolicyView.Describe(election.Policy));
-        foreach (var line in new[] { PolicyView.Configured(election), PolicyView.Origin(election) }.OfType<string>())
+        foreach (var line in new[] { PolicyView.Configured(election), PolicyView.Origin(call.Printer, election) }.OfType<string>())
         {
             call.Printer.Line(Piece.Warning(line));
         }

@@ -103,10 +103,11 @@ internal sealed class PromoteCommand : ElectionCommand
         (error.Outcome, election.Leader) switch
         {
             (OperatorOutcome.Stale, _) => ["To retry in the current term:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
+            (OperatorOutcome.Conflict, _) when NeedsSeveralOperators(election) => AdviseResignation(call, election),
             (OperatorOutcome.Conflict, not null) when !Change.IsForced(call) =>
             [
                 "To replace a responsive leader, use a handover:",
-                $"failover hand-over {ShellWords.Quote(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
+                $"failover hand-over {call.Printer.ArgumentsOf(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
                 "To depose a hung leader, add --force.",
             ],
             _ => base.Advise(call, error, election),

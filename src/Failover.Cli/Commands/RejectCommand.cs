@@ -11,8 +11,8 @@ internal sealed class RejectCommand() : DecisionCommand(
     private static readonly TimeSpan NextRequestTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    protected override BulkWording WordingOf(Call call) =>
-        BulkWording.ForRequests(count => $"Reject {count}, each at the revision shown?", "rejected");
+    protected override BulkWording WordingOf(Call call) => BulkWording.ForRequests(
+        count => $"Reject {count}, each at the revision shown?", "rejected", RequestView.DescribeNone(Selector.MemberOf(call)));
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) => BulkStep.Of(BulkForms.Reject, new BulkBody(), election);
 

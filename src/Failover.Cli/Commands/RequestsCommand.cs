@@ -52,7 +52,11 @@ internal sealed class RequestsCommand : CliCommand
         else
         {
             // An election can be vacant without a pending request.
-            call.Printer.Line("No pending promotion requests.");
+            foreach (var line in RequestView.DescribeNone(_selector.MemberOf(call)))
+            {
+                call.Printer.Line(Advice.PiecesOf(line));
+            }
+
             if (elections.Count(election => election.Leader is null) > VacancyView.MaxListed)
             {
                 VacancyView.Summarize(call.Printer, status with { Elections = elections });

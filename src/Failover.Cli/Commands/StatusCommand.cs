@@ -87,7 +87,7 @@ internal sealed class StatusCommand : CliCommand
             throw new CliException(ExitCode.ConditionNotMet, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
             {
                 Election = first.Name,
-                Next = [$"See why: failover explain {ShellWords.Quote(first.Name)}"],
+                Next = [$"See why: failover explain {call.Printer.ArgumentsOf(first.Name)}"],
             };
         }
 

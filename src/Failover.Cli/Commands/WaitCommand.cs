@@ -99,7 +99,7 @@ internal sealed class WaitCommand : CliCommand
                     $"{ElectionNames.Display(first.Name)} now: {ElectionView.Headline(first).Text}.{others}")
                 {
                     Election = first.Name,
-                    Next = [first.Outage ?? $"See why: failover explain {ShellWords.Quote(first.Name)}"],
+                    Next = [first.Outage ?? $"See why: failover explain {call.Printer.ArgumentsOf(first.Name)}"],
                 };
             }
         }

@@ -12,6 +12,18 @@ internal static class ShellWords
 
     public static string Quote(string word) => QuoteFor(OperatingSystem.IsWindows() ? OSPlatform.Windows : OSPlatform.Linux, word);
 
+    /// <summary>
+    /// Returns the arguments that select an election by its group and key, such as <c>tenant --key Acme</c>. Returns null if the stored
+    /// name is just as readable, or if the key would not survive being copied from a terminal and parsed.
+    /// </summary>
+    public static string? KeyArguments(string election, string keyOption)
+    {
+        var group = NameSyntax.GroupOf(election);
+        return ElectionNames.KeyOf(election) is [not ('-' or '@'), ..] key && ElectionNames.Display(election) == $"{group}[\"{key}\"]"
+            ? $"{Quote(group!)} {keyOption} {Quote(key)}"
+            : null;
+    }
+
     public static string QuoteFor(OSPlatform platform, string word)
     {
         var isWindows = platform == OSPlatform.Windows;

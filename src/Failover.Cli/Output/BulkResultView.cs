@@ -5,8 +5,8 @@ internal static class BulkResultView
 {
     private const int MaxSuccesses = 3;
 
-    /// <summary>Prints the results. The verb is in the past tense, such as <c>approved</c>, and the noun is what it applies to.</summary>
-    public static void Print(Printer printer, IReadOnlyList<ElectionReport> reports, string verb, string noun, bool isDryRun)
+    /// <summary>Prints the results, and ends with the number of successes and their effect.</summary>
+    public static void Print(Printer printer, IReadOnlyList<ElectionReport> reports, Commands.BulkWording wording, bool isDryRun)
     {
         if (printer.IsJson)
         {
@@ -20,10 +20,11 @@ internal static class BulkResultView
             printer,
             [.. reports.Where(report => !IsDone(report))],
             GroupedGrid.MaxRows,
-            outcome => Piece.Bad(outcome == OperatorOutcome.Unknown ? "Unconfirmed: " : $"Not {verb}: "));
+            outcome => Piece.Bad(outcome == OperatorOutcome.Unknown ? "Unconfirmed: " : $"Not {wording.Verb}: "));
         if (done.Length > 0)
         {
-            printer.Line($"{CountText.Of(done.Length, noun)} {(isDryRun ? "would be " : "")}{verb}.");
+            var count = $"{CountText.Of(done.Length, wording.Noun)} {(isDryRun ? "would be " : "")}{wording.Verb}.";
+            printer.Line([count, .. wording.Effect?.Invoke(done) ?? []]);
         }
     }
 

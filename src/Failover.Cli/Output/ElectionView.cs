@@ -9,7 +9,7 @@ internal static class ElectionView
         List<string> notes = [];
         if (election.Request is { } request)
         {
-            notes.Add($"request {Words.Number(request.Number)} awaits approval");
+            notes.Add($"request {Words.Number(request.Number)} awaits approval{ApprovalText.ProgressSuffix([request])}");
         }
 
         if (election.HandOver is { } handOver)
@@ -43,7 +43,7 @@ internal static class ElectionView
             $", since {Words.Time(VacancyTime.Since(election))} ({Words.Ago(VacancyTime.Since(election), clock)})");
         if (ElectionNames.Display(election.Name) != election.Name)
         {
-            printer.Line("name in commands: ", Piece.Command(ShellWords.Quote(election.Name)));
+            printer.Line("stored name: ", Piece.Command(ShellWords.Quote(election.Name)));
         }
 
         printer.Line("policy: ", PolicyView.Describe(election.Policy));

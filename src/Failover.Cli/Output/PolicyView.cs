@@ -42,10 +42,10 @@ internal static class PolicyView
     }
 
     /// <summary>Explains why the effective policy can differ from the configured one, or returns null if it does not.</summary>
-    public static string? Origin(ElectionStatus election) => election switch
+    public static string? Origin(Printer printer, ElectionStatus election) => election switch
     {
         { IsPolicySetByOperator: true } =>
-            $"set by an operator; 'failover policy reset {ShellWords.Quote(election.Name)}' restores the configured policy",
+            $"set by an operator; 'failover policy reset {printer.ArgumentsOf(election.Name)}' restores the configured policy",
         { Policy.AutomaticHandover: false, ConfiguredPolicy.AutomaticHandover: true } =>
             "the policy changes once all members run with the same settings, and with a release that supports the automatic handover",
         _ when Configured(election) is not null => "the policy changes once all members run with the same settings",

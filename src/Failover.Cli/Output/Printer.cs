@@ -31,6 +31,12 @@ internal sealed class Printer
     /// <summary>Whether the output is text for a terminal, and must fit its width.</summary>
     public bool IsTerminal => !IsJson && _host.IsOutTerminal;
 
+    /// <summary>The option by which suggested commands name a key. It depends on the connection's credentials.</summary>
+    public string KeyOption { get; set; } = GroupKeyOption.ShortName;
+
+    /// <summary>Returns the quoted arguments that select an election in a suggested command.</summary>
+    public string ArgumentsOf(string election) => ShellWords.KeyArguments(election, KeyOption) ?? ShellWords.Quote(election);
+
     public void Line(params ReadOnlySpan<Piece> pieces) => Write(_out, _host.IsOutTerminal, pieces);
 
     public void ErrorLine(params ReadOnlySpan<Piece> pieces)

@@ -22,16 +22,40 @@ internal static class RequestView
         }
 
         printer.Grid(grid);
+        PrintVoided(printer, requests);
         printer.Line();
-        printer.Line("Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(requests[0].Election)}"));
+        printer.Line("Review and decide: ", Piece.Command($"failover approve {printer.ArgumentsOf(requests[0].Election)}"));
         if (requests.Count > 1)
         {
             printer.Line("Approve several together: ", Piece.Command("failover approve --all"));
         }
     }
 
+    /// <summary>States that no request is selected. <paramref name="member"/> is the value of <c>--member</c>, if any.</summary>
+    public static string[] DescribeNone(string? member) => member is null
+        ? ["No pending promotion requests."]
+        :
+        [
+            $"No pending promotion requests for the elections that {member} led last. --member names the previous leader.",
+            "To list all requests with their proposed successors: failover requests",
+        ];
+
     /// <summary>Prints the essential evidence of several requests. If there are many, those with the same evidence share a row.</summary>
     public static void Summarize(Printer printer, IReadOnlyList<PromotionRequest> requests)
+    {
+        PrintEssentials(printer, requests);
+        PrintVoided(printer, requests);
+    }
+
+    private static void PrintVoided(Printer printer, IReadOnlyList<PromotionRequest> requests)
+    {
+        foreach (var sentence in ApprovalText.DescribeVoided(requests))
+        {
+            printer.Line(Piece.Warning(sentence));
+        }
+    }
+
+    private static void PrintEssentials(Printer printer, IReadOnlyList<PromotionRequest> requests)
     {
         string[] columns = ["CANDIDATE", "APPROVALS", "PREVIOUS LEADER"];
         if (requests.Count > GroupedGrid.MaxRows)
@@ -105,7 +129,7 @@ internal static class RequestView
             Proposal(request));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
-            $"approvals: {Approvals(request)}");
+            $"approvals: {Count(request)}");
         printer.Line("approval needed: ", DisplayText.Of(request.Why));
         if (request.IsEscalated || request.IsTimedOut)
         {
@@ -120,6 +144,7 @@ internal static class RequestView
                 $"{Words.Time(approval.At)}{(approval.By.Reason is null ? "" : $": {approval.By.Reason}")}");
         }
 
+        PrintVoided(printer, [request]);
         printer.Line();
         printer.Line("cause of the vacancy: ", election.WhyVacant ?? VacancyText.WhileVacant(request.Evidence.Cause));
         Print(printer, request.Evidence, election.PassedOver);
@@ -176,5 +201,8 @@ internal static class RequestView
     };
 
     private static string Approvals(PromotionRequest request) =>
-        $"{Words.Number(request.Approvals.Count)} of {Words.Number(request.ApprovalsNeeded)}";
+        request.Approvals.Count == 0 ? Count(request) : $"{Count(request)} ({string.Join(", ", ApprovalText.ApproversOf(request))})";
+
+    private static string Count(PromotionRequest request) =>
+        $"{Words.Number(ApprovalText.CountOf(request))} of {Words.Number(request.ApprovalsNeeded)}";
 }

@@ -28,7 +28,7 @@ internal static class VacancyView
                 printer.Line("  ", Piece.Warning(detail));
             }
 
-            selection = selection is null || cause.Count == 1 ? ShellWords.Quote(cause.Election) : selection;
+            selection = selection is null || cause.Count == 1 ? printer.ArgumentsOf(cause.Election) : selection;
             printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}"));
         }
     }
@@ -53,7 +53,7 @@ internal static class VacancyView
                 vacancy,
                 Piece.Warning(
                     $"; awaiting approval: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
-                    $"candidate {request.Candidate?.Member ?? "none"}."));
+                    $"candidate {request.Candidate?.Member ?? "none"}{ApprovalText.ProgressSuffix([request])}."));
 
             if (election is { Cause: VacancyCause.ServiceFailed, WhyVacant: { } why })
             {
@@ -63,25 +63,32 @@ internal static class VacancyView
             // A deleted key keeps its request, but has no candidate to approve.
             if (election is { Group: not null, Request.Candidate: null, NextStep: { } step })
             {
-                printer.Line("  Next step: ", Piece.Command($"failover {step}"));
+                printer.Line("  Next step: ", Piece.Command(CommandOf(printer, election.Name, step)));
                 return;
             }
 
             var purpose = election.ServiceKeepsFailing ? "After you have fixed the error" : "Review and decide";
-            printer.Line($"  {purpose}: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
+            printer.Line($"  {purpose}: ", Piece.Command($"failover approve {printer.ArgumentsOf(election.Name)}"));
             return;
         }
 
         // Earlier releases do not report WhyVacant.
         printer.Line(vacancy, Piece.Warning($": {election.WhyVacant ?? VacancyText.WhileVacant(election.Cause)}."));
-        if (NextStep(election) is { } next)
+        if (NextStep(printer, election) is { } next)
         {
             printer.Line("  Next step: ", Piece.Command(next));
         }
     }
 
+    /// <summary>Returns the command line for a next step from the cluster, which has the election's stored name.</summary>
+    public static string CommandOf(Printer printer, string election, string nextStep)
+    {
+        var arguments = ShellWords.KeyArguments(election, printer.KeyOption) ?? election;
+        return $"failover {nextStep.Replace(election, arguments, StringComparison.Ordinal)}";
+    }
+
     /// <summary>Returns the command to suggest, or null if there is a leader or one is about to be promoted.</summary>
-    public static string? NextStep(ElectionStatus election)
+    public static string? NextStep(Printer printer, ElectionStatus election)
     {
         if (election.Leader is not null)
         {
@@ -90,9 +97,9 @@ internal static class VacancyView
 
         if (election.NextStep is { } next)
         {
-            return $"failover {next}";
+            return CommandOf(printer, election.Name, next);
         }
 
-        return election.WhyVacant is null ? $"failover explain {ShellWords.Quote(election.Name)}" : null;
+        return election.WhyVacant is null ? $"failover explain {printer.ArgumentsOf(election.Name)}" : null;
     }
 }

@@ -54,6 +54,7 @@ public interface ILeaderElection
     /// </summary>
     /// <param name="reason">The reason to record in the audit trail; at most 1,024 characters.</param>
     /// <param name="cancellationToken">Cancels the wait, but not the resignation.</param>
+    /// <exception cref="ArgumentException">The reason is too long, or ends like the record of an approved drain or balance.</exception>
     /// <exception cref="LeadershipLostException">This process is not the leader.</exception>
     Task ResignAsync(string? reason = null, CancellationToken cancellationToken = default);
 

@@ -47,5 +47,8 @@ internal abstract record CoordinatorOutput
     /// <summary>Log that existing names differ only in case.</summary>
     public sealed record NamesDifferInCase(string Warning) : CoordinatorOutput;
 
+    /// <summary>Log that an election and a group now have the same name.</summary>
+    public sealed record ElectionHidesGroup(string Election) : CoordinatorOutput;
+
     public sealed record CloseChannel(int Channel, string Reason) : CoordinatorOutput;
 }

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -16,11 +17,15 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
     private const int ChangesPerElection = 4;
 
     private readonly ImmutableSortedDictionary<string, ElectionState> _elections;
+
+    /// <summary>The number of elections in each group; never 0.</summary>
+    private readonly ImmutableDictionary<string, int> _groups;
     private readonly Change _last;
 
-    private ElectionTable(ImmutableSortedDictionary<string, ElectionState> elections, Change? last)
+    private ElectionTable(ImmutableSortedDictionary<string, ElectionState> elections, ImmutableDictionary<string, int> groups, Change? last)
     {
         _elections = elections;
+        _groups = groups;
         _last = last is null || last.Number > ChangesPerElection * elections.Count ? new Change("", before: null) : last;
     }
 
@@ -32,23 +37,36 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
     public ElectionState this[string key] => _elections[key];
 
-    public static ElectionTable Of(IEnumerable<ElectionState> elections) =>
-        new(Ordinal.Map(elections, election => election.Name), last: null);
+    public static ElectionTable Of(IEnumerable<ElectionState> elections)
+    {
+        var byName = Ordinal.Map(elections, election => election.Name);
+        var groups = byName.Keys.Select(NameSyntax.GroupOf).OfType<string>().CountBy(group => group, StringComparer.OrdinalIgnoreCase);
+        return new ElectionTable(byName, groups.ToImmutableDictionary(StringComparer.OrdinalIgnoreCase), last: null);
+    }
 
     /// <summary>Returns a table with the specified elections added or replaced.</summary>
     public ElectionTable With(params ReadOnlySpan<ElectionState> changed)
     {
-        var (elections, last) = (_elections.ToBuilder(), _last);
+        var (elections, groups, last) = (_elections.ToBuilder(), _groups, _last);
         foreach (var election in changed)
         {
+            var count = elections.Count;
             elections[election.Name] = election;
+            groups = Recount(groups, election.Name, elections.Count - count);
             last = new Change(election.Name, last);
         }
 
-        return new ElectionTable(elections.ToImmutable(), last);
+        return new ElectionTable(elections.ToImmutable(), groups, last);
     }
 
-    public ElectionTable Without(string name) => new(_elections.Remove(name), new Change(name, _last));
+    public ElectionTable Without(string name)
+    {
+        var elections = _elections.Remove(name);
+        return new ElectionTable(elections, Recount(_groups, name, elections.Count - Count), new Change(name, _last));
+    }
+
+    /// <summary>Whether a group of that name has an election. Case is ignored, as it is in commands.</summary>
+    public bool HasGroup(string name) => _groups.ContainsKey(name);
 
     /// <summary>Returns the names of all elections that may differ in another table, which can be earlier, later or only planned.</summary>
     public HashSet<string> FindChanged(ElectionTable other)
@@ -80,6 +98,17 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
     public IEnumerator<KeyValuePair<string, ElectionState>> GetEnumerator() => _elections.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private static ImmutableDictionary<string, int> Recount(ImmutableDictionary<string, int> groups, string election, int added)
+    {
+        if (added == 0 || NameSyntax.GroupOf(election) is not { } group)
+        {
+            return groups;
+        }
+
+        var count = groups.GetValueOrDefault(group) + added;
+        return count == 0 ? groups.Remove(group) : groups.SetItem(group, count);
+    }
 
     /// <summary>Walks both sorted tables at once. Every reader does this after the same entry, so it must not take long.</summary>
     private HashSet<string> CompareAll(ElectionTable other)

@@ -70,6 +70,9 @@ public sealed record ClusterStatus
     /// </summary>
     public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init => field = value ?? []; } = [];
 
+    /// <summary>The drains and balances that await the approval of another operator.</summary>
+    public IReadOnlyList<PendingPlan> PendingPlans { get; init => field = value ?? []; } = [];
+
     /// <summary>The number of the newest record of the audit trail.</summary>
     public required long AuditCount { get; init; }
 

@@ -15,7 +15,8 @@ internal static class CommandFields
             ? null
             : new FieldProblem("actor", $"must be 1 to {CommandLimits.Actor} characters, {NoPlainText}");
 
-    public static FieldProblem? Check(OperatorNote by) => CheckActor(by.Actor) ?? CheckKey(by.Key) ?? CheckReason(by.Reason);
+    public static FieldProblem? Check(OperatorNote by) =>
+        CheckActor(by.Actor) ?? CheckKey(by.Key) ?? CheckReason(by.Reason) ?? CheckHasNoMark(by.Reason);
 
     public static FieldProblem? Check(PromotionPolicy policy) =>
         Name("policy.name", policy.Name)
@@ -73,6 +74,10 @@ internal static class CommandFields
         reason is null || (reason.Length <= CommandLimits.Reason && PlainText.IsPlain(reason))
             ? null
             : new FieldProblem("reason", $"must be at most {CommandLimits.Reason} characters, {NoPlainText}; it has {reason.Length}");
+
+    /// <summary>Only the member that receives a call checks this, because the coordinator must accept the moves of every release.</summary>
+    private static FieldProblem? CheckHasNoMark(string? reason) =>
+        PlanMark.IsImitatedBy(reason) ? new FieldProblem("reason", PlanMark.ReasonRule) : null;
 
     private static FieldProblem? CheckTimeoutAction(RequestTimeoutAction action) =>
         Enum.IsDefined(action)

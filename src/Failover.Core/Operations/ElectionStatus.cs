@@ -17,6 +17,12 @@ public sealed record ElectionStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Group => NameSyntax.GroupOf(Name);
 
+    /// <summary>
+    /// Whether an election group has the same name. A command on that name applies to this election, and <c>NAME~*</c> selects the group.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HidesGroup { get; init; }
+
     /// <summary>The term of the current leader, or of the last leader during a vacancy; 0 before the first leader.</summary>
     public required long Term { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class FailoverOperations(
     CurrentLease lease,
     FailoverMetrics metrics,
     AlertReceivers alerts,
-    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider) : IFailoverOperations
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider) : IPlanOperations
 {
     private const string NotRunning = "this member has not started yet, or is stopping";
     private const string OutcomeUnknown = "the outcome is unknown; repeat the command with the same key to find out";
@@ -36,7 +36,15 @@ internal sealed class FailoverOperations(
 
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
-    public ClusterStatus Status => StatusOf(feed.State).WithMissingLinks(feed.FindMissingLinks());
+    public ClusterStatus Status
+    {
+        get
+        {
+            var state = feed.State;
+            var pending = new LazyList<PendingPlan>(() => PendingPlans.Find(state, timeProvider.GetUtcNow()));
+            return StatusOf(state).WithMissingLinks(feed.FindMissingLinks()) with { PendingPlans = pending };
+        }
+    }
 
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 
@@ -92,6 +100,8 @@ internal sealed class FailoverOperations(
         return result with { Message = $"{result.Message}; {hint}" };
     }
 
+    public Task<OperatorResult> ExecuteMoveAsync(OperatorCommand command) => SubmitAsync(command, CancellationToken.None);
+
     private async Task<OperatorResult> SendAsync(OperatorCommand command, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(command);
@@ -103,6 +113,11 @@ internal sealed class FailoverOperations(
             return new OperatorResult(command.By.Key, OperatorOutcome.Invalid, $"{field}: {message}", command.About) { Field = field };
         }
 
+        return await SubmitAsync(command, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task<OperatorResult> SubmitAsync(OperatorCommand command, CancellationToken cancellationToken)
+    {
         if (!driver.HasStarted)
         {
             return Unavailable(command, NotRunning);

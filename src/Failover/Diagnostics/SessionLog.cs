@@ -67,6 +67,11 @@ internal static partial class SessionLog
     [LoggerMessage(2207, LogLevel.Warning, "{Warning}")]
     public static partial void NamesDifferInCase(this ILogger logger, string warning);
 
+    [LoggerMessage(2208, LogLevel.Warning,
+        "The election {Election} has the name of an election group, but is not part of it. Commands on that name apply only to the " +
+        "election; append '~*' to select the group. If the election is a mistake, stop its candidates and run 'failover remove-election'.")]
+    public static partial void ElectionHidesGroup(this ILogger logger, string election);
+
     [LoggerMessage(2300, LogLevel.Debug, "A command in entry {Index} no longer applies and was ignored: {Reason}.")]
     public static partial void CommandRefused(this ILogger logger, long index, string reason);
 

@@ -88,6 +88,9 @@ internal sealed class CoordinatorRole(
             case CoordinatorOutput.NamesDifferInCase names:
                 logger.NamesDifferInCase(names.Warning);
                 break;
+            case CoordinatorOutput.ElectionHidesGroup hiding:
+                logger.ElectionHidesGroup(hiding.Election);
+                break;
             case CoordinatorOutput.CloseChannel close:
                 context.Channels.Close(close.Channel);
                 break;

@@ -104,6 +104,11 @@ internal sealed class LeaderElection(
                 $"The reason must be at most {CommandLimits.Reason} characters long, but has {reason.Length}.", nameof(reason));
         }
 
+        if (PlanMark.IsImitatedBy(reason))
+        {
+            throw new ArgumentException($"The reason {PlanMark.ReasonRule}.", nameof(reason));
+        }
+
         var leadership = Held ?? throw new LeadershipLostException(Name, Current.Term);
         driver.Resign(Name, leadership.Term, VacancyCause.Resigned, reason);
 

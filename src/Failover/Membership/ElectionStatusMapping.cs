@@ -22,6 +22,7 @@ internal static class ElectionStatusMapping
         {
             Name = election.Name,
             Partition = state.FindPartition(election.Name),
+            HidesGroup = state.Elections.HasGroup(election.Name),
             WhyVacant = vacancy?.Why,
             NextStep = vacancy?.NextStep,
             AwaitsKeySource = VacancyReport.AwaitsKeySource(state, election, keySources),

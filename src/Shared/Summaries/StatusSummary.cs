@@ -69,7 +69,7 @@ internal sealed record StatusSummary
         return new StatusSummary
         {
             Totals = ElectionTotals.Of(status.Elections, isOutage: false),
-            Warnings = [.. RegistrationWarnings.Of(status)],
+            Warnings = [.. RegistrationWarnings.Of(status), .. ApprovalText.Notices(status)],
             Leaderships = status.Elections.Select(one => one.Leader?.Member).OfType<string>().CountBy(name => name).ToDictionary(),
             Candidates = [.. status.Elections.SelectMany(one => one.Candidates).Select(candidate => candidate.Member).Distinct()],
             Selected = selected?.Count,

@@ -52,6 +52,7 @@ public sealed class InputTests : IAsyncLifetime
         { "hand-over", """{"\ud800":1}""", null },
         { "hand-over", """{"target":{"a":{"b":{"c":{"d":{"e":{"f":{"g":{"h":1}}}}}}}}}""", null },
         { "resign", "{}", "reason" },
+        { "resign", """{"reason":"restart (drain of w1, plan 00, approved 2026-03-01T12:00:00.000Z)\n"}""", "reason" },
         { "pause", """{"durationMs":1000}""", "reason" },
         { "pause", """{"reason":"x","durationMs":1.5}""", "durationMs" },
         { "pause", """{"reason":"x","durationMs":"1 h"}""", "durationMs" },

@@ -91,7 +91,7 @@ public sealed class OverviewTests : IAsyncLifetime
         var overview = await ReadAsync("overview");
 
         var line = Assert.Single(overview.GetProperty("vacancies").EnumerateArray());
-        Assert.Equal("web1 crashed; 1 election awaits approval", line.GetProperty("text").GetString());
+        Assert.Equal("web1 crashed; 1 election awaits approval (1 of 2 approvals, by carol)", line.GetProperty("text").GetString());
         Assert.Equal("web1 crashed", overview.GetProperty("rows")[0].GetProperty("election").GetProperty("vacancy").GetString());
         var member = overview.GetProperty("members").EnumerateArray().Last();
         Assert.Equal(("web1", false), (NameOf(member.GetProperty("status")), member.GetProperty("isUp").GetBoolean()));

@@ -37,6 +37,7 @@ internal static class Samples
             OldLeader = new SessionId("n1", 2),
             LeaseHasRunOut = true,
             IsOldLeaderReplaced = true,
+            VoidedApprovals = [new LapsedApproval("dave", "the previous leader's reachability changed")],
             OldLeaderAddress = Reachability.Silent,
             Sightings = [new Sighting("n2", Reachability.Silent, 2_500)],
             Candidates = [Candidate],

@@ -52,13 +52,14 @@ public sealed class GroupKeyTests
     }
 
     [Theory]
-    [InlineData("pause tenant~Acme --reason x", 1, "The election of that key has the name 'tenant~_41cme'.")]
+    [InlineData("pause tenant~Acme --reason x", 1, "To select the election of that key, write: tenant --key Acme")]
     [InlineData("pause tenant~ACME --reason x", 1, "The group tenant has no such key.")]
     [InlineData("pause tenant~A* --reason x", 1, "No election matches 'tenant~A*'.")]
-    [InlineData("explain my_shop", 1, "The election of that key has the name 'tenant~my_5fshop'.")]
+    [InlineData("explain my_shop", 1, "To select the election of that key, write: tenant --key my_shop")]
+    [InlineData("explain tenant --key ACME", 1, "No election matches 'tenant[\"ACME\"]'.")]
     [InlineData("explain tennant --key acme", 1, "The group 'tennant' is misspelt")]
     [InlineData("explain tennant", 1, "Did you mean tenant?")]
-    [InlineData("explain tenant~Zoë", 2, "specify its group and --group-key")]
+    [InlineData("explain tenant~Zoë", 2, "specify its group and --key (--group-key if you use a client certificate)")]
     [InlineData("pause ten* --key acme --reason x", 2, "exactly one election group")]
     [InlineData("approve --all --key acme --yes", 2, "exactly one election group")]
     [InlineData("pause tenant --group-key  --reason x", 2, "A key has 1 to 1024 characters")]
@@ -92,6 +93,85 @@ public sealed class GroupKeyTests
 
         Assert.Contains("Hand over tenant[\"Acme\"] to", one.Error.Text, StringComparison.Ordinal);
         Assert.Contains("Done: tenant[\"Acme\"] is paused.", several.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("acme", "--key", null)]
+    [InlineData("Acme", "--key", "tenant --key Acme")]
+    [InlineData("Acme Ltd", "--group-key", "tenant --group-key 'Acme Ltd'")]
+    [InlineData("-Acme", "--key", null)]
+    [InlineData("@acme", "--key", null)]
+    [InlineData("Acme\n", "--key", null)]
+    public void A_suggested_command_has_the_key_if_it_can_be_copied(string key, string option, string? expected) =>
+        Assert.Equal(expected, Cli.Formatting.ShellWords.KeyArguments(new ElectionKey("tenant", key).Election, option));
+
+    [Theory]
+    [InlineData("status", "Review and decide: failover approve tenant --key Acme")]
+    [InlineData("status --check", "See why: failover explain tenant --key Acme")]
+    [InlineData("requests", "Review and decide: failover approve tenant --key Acme")]
+    [InlineData("hand-over tenant --key Acme --yes", "failover approve tenant --key Acme")]
+    public async Task Next_steps_name_the_key(string line, string expected)
+    {
+        const string Name = "tenant~_41cme";
+        var vacant = FakeCluster.Vacant();
+        vacant = vacant with { Name = Name, NextStep = $"approve {Name}", Request = vacant.Request! with { Election = Name } };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = vacant });
+        member.Always($"GET elections/{Name}", Reply.Json(vacant, FailoverJson.Default.ElectionStatus));
+        var tool = new Tool(member);
+
+        await tool.RunAsync(line.Split(' '));
+
+        Assert.Contains(expected, tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(Name, tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_key_of_a_partition_set_or_an_election_is_not_taken_for_a_misspelt_group(bool isSet)
+    {
+        var set = new PartitionSet("orders", 8);
+        var election = FakeCluster.Led("n1", 5) with { Name = isSet ? set[0].Election : "orders", Partition = isSet ? set[0] : null };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(1, await tool.RunAsync("explain", "orders", "--key", "Acme"));
+
+        var cause = isSet ? $"That key belongs to its partition {set.GetPartition("Acme")}." : "so it has no keys.";
+        Assert.Matches($"not an election group.*{cause}", tool.Error.Text);
+    }
+
+    [Theory]
+    [InlineData("approve tenant --yes")]
+    [InlineData("pause tenant --reason x")]
+    [InlineData("policy set tenant --approvals 2 --reason x --yes")]
+    [InlineData("explain TENANT")]
+    public async Task A_command_on_an_election_that_hides_a_group_mentions_both(string line)
+    {
+        var election = FakeCluster.Led("n1", 5) with { Name = "tenant", HidesGroup = true };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        member.Always("GET elections/tenant", Reply.Json(election, FailoverJson.Default.ElectionStatus));
+        var tool = new Tool(member);
+
+        await tool.RunAsync(line.Split(' '));
+
+        Assert.Contains(
+            "tenant is both an election and an election group. This name selects only the election. To select the group, write 'tenant~*'",
+            tool.Error.Text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("pause tenant --key Acme", "n1 keeps leading tenant[\"Acme\"], so the work continues. To stop it: failover resign tenant --key Acme --reason TEXT")]
+    [InlineData("pause tenant", "7 elections paused. n1 keeps leading 7 of them, so the work continues. To stop it: failover resign tenant --reason TEXT")]
+    public async Task A_pause_states_who_keeps_leading(string line, string expected)
+    {
+        await using var member = await StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync($"{line} --reason x".Split(' ')));
+
+        Assert.Equal(expected, tool.Out.Text.TrimEnd().Split('\n')[^1]);
     }
 
     [Theory]

@@ -16,7 +16,7 @@ public sealed class StatusSummaryTests
     /// <summary>The fake member ignores the query, as release 1.1 does.</summary>
     [Theory]
     [InlineData("status", 0, "policies differ: automatic 1, operator-approved 3")]
-    [InlineData("status", 0, "failover approve 'tenant~_41cme'")]
+    [InlineData("status", 0, "failover approve tenant --key Acme")]
     [InlineData("status", 0, "coordinator; not a candidate")]
     [InlineData("status --all", 0, "tenant[\"\\u{1b}[2J*\"]")]
     [InlineData("status --name tenant --state vacant", 0, "The filter matches 2 of 5 elections.")]

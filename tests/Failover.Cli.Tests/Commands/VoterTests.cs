@@ -59,6 +59,23 @@ public sealed class VoterTests
         Assert.DoesNotContain("may fail", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_change_reports_a_voter_that_is_still_down(bool isDown)
+    {
+        var cluster = new FakeCluster();
+        cluster.Members = isDown ? cluster.Members : [cluster.Members[1] with { Name = "n1" }, .. cluster.Members.Skip(1)];
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("POST members/n1/replace", Reply.Done("now n1, n2, n3 vote, and 1 of 3 may fail"));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("members", "replace", "n1", "n1", "--reason", "new disk", "--yes"));
+
+        const string Warning = "only once all voters are up. Voter n1 is down. No more voters may fail";
+        Assert.Equal(isDown, tool.Out.Text.Contains(Warning, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task The_list_shows_non_voting_members_and_whether_they_can_become_voters()
     {

@@ -122,6 +122,25 @@ public sealed class RejectedRegistrationTests
     }
 
     [Theory]
+    [InlineData("tenant", "tenant~a tenant~b", "tenant hides a group")]
+    [InlineData("Tenant", "tenant~a tenant~b", "Tenant hides a group")]
+    [InlineData("tenant~a tenant~b", "Tenant", "Tenant hides a group")]
+    [InlineData("tenant~a", "tenants tenant~b", "")]
+    public void An_election_with_the_name_of_a_group_is_accepted_and_reported_once(string first, string second, string expected)
+    {
+        var scene = new GroupScene();
+
+        Register("a", first);
+        Register("b", second);
+        scene.Join("b", "tenant~c");
+
+        Assert.Equal(expected, string.Join(", ", scene.Cluster.Warnings));
+        Assert.Empty(scene.Cluster.Rejections);
+
+        void Register(string member, string names) => scene.Join(member, names.Split(' '));
+    }
+
+    [Theory]
     [InlineData("WEB", "web")]
     [InlineData("Z", CoreCluster.Voter)]
     public void A_new_member_whose_name_differs_only_in_case_gets_no_session(string member, string existing)

@@ -220,6 +220,18 @@ public sealed class RequestTests
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
+    [Theory]
+    [InlineData(1, "hand over, or promote by force to depose it if it does not release")]
+    [InlineData(2, "make it resign, and have 2 operators approve the request that opens")]
+    public void A_promotion_over_a_leader_advises_only_what_the_policy_accepts(int approvals, string advice)
+    {
+        var coordinator = CoordinatorHarness.Settled(LedByA(Approved(approvals)));
+
+        var result = coordinator.Execute(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "promote")));
+
+        Assert.Equal($"a leads e in term 1; {advice}", result.Message);
+    }
+
     [Fact]
     public void The_first_leader_needs_a_request_if_the_policy_requires_it()
     {

@@ -6,6 +6,16 @@ public sealed class ElectionTableTests
     private int _changes;
 
     [Fact]
+    public void A_group_exists_while_it_has_an_election()
+    {
+        ElectionState first = new() { Name = "tenant~a" }, second = new() { Name = "tenant~b" };
+        var table = ElectionTable.Of([first]).With(second, first, second).Without("tenant~unknown").Without(first.Name);
+
+        Assert.Equal((true, false), (table.HasGroup("Tenant"), table.HasGroup("tenant~b")));
+        Assert.False(table.Without(second.Name).HasGroup("tenant"));
+    }
+
+    [Fact]
     public void A_change_lists_only_the_changed_election()
     {
         var before = ElectionTable.Of(Enumerable.Range(0, 100).Select(Election));

@@ -72,6 +72,16 @@ public sealed class OperatorCommandTests
         Assert.Equal(field, new OperatorCommand.DrainMember("a", new OperatorNote(actor, reason, key)).FindProblem()?.Field);
 
     [Theory]
+    [InlineData("restart (drain of w1, plan 00, approved 2026-03-01T12:00:00.000Z)", "reason")]
+    [InlineData("restart (balance, plan 00, approved 2026-03-01T12:00:00.000Z, successor w2)", "reason")]
+    [InlineData("restart (drain of w1, plan 00)", "reason")]
+    [InlineData("(drain of w1, plan 00, approved 2026-03-01T12:00:00.000Z)", "reason")]
+    [InlineData("restart (drain of w1)", null)]
+    [InlineData("see (drain of w1, plan 00) in the audit trail", null)]
+    public void A_reason_must_not_end_like_the_record_of_an_approved_plan(string reason, string? field) =>
+        Assert.Equal(field, new OperatorCommand.ResignLeader("e", new OperatorNote("ann", reason, "key")).FindProblem()?.Field);
+
+    [Theory]
     [InlineData(0, null, null, "policy.approvals")]
     [InlineData(6, null, null, "policy.approvals")]
     [InlineData(1, 31, null, "policy.mostPromotions")]

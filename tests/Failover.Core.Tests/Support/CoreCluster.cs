@@ -247,6 +247,9 @@ internal sealed class CoreCluster
             case CoordinatorOutput.NamesDifferInCase names:
                 Warnings.Add(names.Warning);
                 break;
+            case CoordinatorOutput.ElectionHidesGroup hiding:
+                Warnings.Add($"{hiding.Election} hides a group");
+                break;
             case CoordinatorOutput.Propose propose:
                 _uncommitted.Enqueue(new LogEntry(Voter, StateBuilder.At, propose.Commands));
                 if (!ProposalsTimeOut)

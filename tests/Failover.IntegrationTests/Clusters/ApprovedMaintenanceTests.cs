@@ -189,6 +189,38 @@ public sealed class ApprovedMaintenanceTests
     }
 
     [Fact]
+    public async Task No_call_accepts_a_reason_that_would_count_as_an_approval()
+    {
+        await using var cluster = await StartAsync(singles: 1);
+        var plan = (await cluster.DrainAsync("alice")).Handovers!.Plan!;
+        var by = Note("eve") with { Reason = new PlanMark(PlanMark.DrainOf("w1"), plan, DateTimeOffset.MaxValue).AppendTo("restart") };
+        var resign = new OperatorCommand.ResignLeader("e0", by);
+
+        Assert.Equal("reason", (await cluster.Operations.ExecuteAsync(resign, Token)).Field);
+        Assert.Equal("reason", Assert.Single((await cluster.Operations.ExecuteAllAsync([resign], Token)).Results).Field);
+        Assert.Equal("reason", (await cluster.Operations.DrainAsync(new OperatorCommand.DrainMember("w1", by), approve: true, Token)).Field);
+        await Assert.ThrowsAsync<ArgumentException>(() => cluster.Operations.BalanceAsync(new BalanceRequest(by) { Approve = true }, Token));
+        await Assert.ThrowsAsync<ArgumentException>(() => cluster.Members["w1"].Election("e0").ResignAsync(by.Reason, Token));
+
+        Assert.Equal(["alice"], (await cluster.DrainAsync("alice")).Handovers!.ApprovedBy);
+        Assert.Equal("w1 1", cluster.Loads);
+    }
+
+    [Fact]
+    public async Task The_status_shows_a_drain_until_its_last_approval()
+    {
+        await using var cluster = await StartAsync(singles: 1);
+
+        await cluster.DrainAsync("alice");
+
+        Assert.Matches(
+            @"^The drain of w1 has 1 of 2 approvals, by alice, and w1 still leads\. .* 'failover drain w1 --approve --reason TEXT' before \d\d:\d\d UTC\.$",
+            Assert.Single(ApprovalText.Notices(cluster.Operations.Status)));
+        AssertDone(await cluster.DrainAsync("bob"));
+        Assert.Empty(cluster.Operations.Status.PendingPlans);
+    }
+
+    [Fact]
     public async Task A_balance_moves_chosen_leaders_only_on_request()
     {
         await using var cluster = await StartAsync(keys: 3, approvals: 0);

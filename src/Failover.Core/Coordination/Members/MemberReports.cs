@@ -232,6 +232,7 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
                 "leave obsolete ones, or remove them with 'failover remove-election'";
         }
 
+        names.ReportHiddenGroup(state, name, created);
         created.Add(name);
         return null;
     }

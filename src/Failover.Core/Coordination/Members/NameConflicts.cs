@@ -3,7 +3,7 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>Detects names of elections and partition sets that differ only in case.</summary>
+/// <summary>Detects names that differ only in case, and elections that have the name of a group.</summary>
 internal sealed class NameConflicts(TermContext context, ElectionIndex index)
 {
     private bool _hasReported;
@@ -18,6 +18,29 @@ internal sealed class NameConflicts(TermContext context, ElectionIndex index)
     {
         var spellings = index.FindSpellings(state, name);
         return spellings.Contains(name) ? null : spellings.FirstOrDefault();
+    }
+
+    /// <summary>
+    /// Reports a new name that makes an election and a group share a name. Rejecting it would break clusters that already use both.
+    /// </summary>
+    /// <param name="state">The state without the new name.</param>
+    /// <param name="name">The name of the new election.</param>
+    /// <param name="created">The other names that the same command creates.</param>
+    public void ReportHiddenGroup(ClusterState state, string name, IEnumerable<string> created)
+    {
+        if (NameSyntax.GroupOf(name) is not { } group)
+        {
+            if (state.Elections.HasGroup(name))
+            {
+                context.Output(new CoordinatorOutput.ElectionHidesGroup(name));
+            }
+        }
+        else if (!state.Elections.HasGroup(group)
+            && index.FindSpellings(state, group).FirstOrDefault(state.Elections.ContainsKey) is { } election
+            && created.All(other => NameSyntax.GroupOf(other) != group))
+        {
+            context.Output(new CoordinatorOutput.ElectionHidesGroup(election));
+        }
     }
 
     /// <summary>Reports once the pairs that an earlier release accepted. Waits for a lease, so that no failover is delayed.</summary>

@@ -128,10 +128,12 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         // Check this first, because eligibility is irrelevant while the election has a leader.
         if (election.Leader is { } leader && (!command.Force || leader.Member == command.Candidate))
         {
+            var advice = ApprovalRules.OneOperatorDecides(election)
+                ? "hand over, or promote by force to depose it if it does not release"
+                : $"make it resign, and have {election.Policy.Approvals} operators approve the request that opens";
             var taken = leader.Member == command.Candidate
                 ? $"{leader.Member} already leads {election.Name} in term {election.Term}"
-                : $"{leader.Member} leads {election.Name} in term {election.Term}; "
-                    + "hand over, or promote by force to depose it if it does not release";
+                : $"{leader.Member} leads {election.Name} in term {election.Term}; {advice}";
             return [Refuse(command, OperatorOutcome.Conflict, taken)];
         }
 

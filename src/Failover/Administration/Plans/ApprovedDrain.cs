@@ -10,7 +10,7 @@ namespace Failover.Administration;
 /// which are moved in further rounds, or get their successors after the drain.
 /// </summary>
 internal sealed class ApprovedDrain(
-    IFailoverOperations operations, ClusterFeed feed, OperatorCommand.DrainMember command, TimeSpan timeout, TimeProvider time)
+    IPlanOperations operations, ClusterFeed feed, OperatorCommand.DrainMember command, TimeSpan timeout, TimeProvider time)
 {
     /// <summary>A plain drain releases everything at once. This limit keeps each vacancy short.</summary>
     private const int MaxAtOnce = BulkExecution.MaxCommandsAtOnce;

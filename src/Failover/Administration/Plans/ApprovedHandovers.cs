@@ -17,7 +17,7 @@ namespace Failover.Administration;
 /// <param name="timeout">How long to wait for a promotion request.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ApprovedHandovers(
-    IFailoverOperations operations, ClusterFeed feed, PlanApproval[] approvals, string? subject, TimeSpan timeout, TimeProvider time)
+    IPlanOperations operations, ClusterFeed feed, PlanApproval[] approvals, string? subject, TimeSpan timeout, TimeProvider time)
 {
     /// <summary>How long to wait for the other members to join or leave a key, because they read their lists at different times.</summary>
     public static readonly TimeSpan KeyChangeTime = TimeSpan.FromSeconds(10);
@@ -227,10 +227,10 @@ internal sealed class ApprovedHandovers(
 
     private async Task<MoveResult> ExecuteAsync(OperatorCommand command)
     {
-        var result = await operations.ExecuteAsync(command).ConfigureAwait(false);
+        var result = await operations.ExecuteMoveAsync(command).ConfigureAwait(false);
         for (var attempt = 1; attempt < MaxAttempts && result.Outcome == OperatorOutcome.Unknown; attempt++)
         {
-            var retry = await operations.ExecuteAsync(command).ConfigureAwait(false);
+            var retry = await operations.ExecuteMoveAsync(command).ConfigureAwait(false);
             if (retry.Outcome == OperatorOutcome.Unavailable)
             {
                 break;

@@ -7,7 +7,7 @@ using Failover.Shared;
 namespace Failover.Administration;
 
 /// <summary>Balances leaderships through handovers. Each handover is conditional on the term that was planned for.</summary>
-internal sealed class Balance(IFailoverOperations operations, ClusterFeed feed, PlanScope scope, OperatorNote by, TimeProvider time)
+internal sealed class Balance(IPlanOperations operations, ClusterFeed feed, PlanScope scope, OperatorNote by, TimeProvider time)
 {
     private const string ReasonPrefix = OperatorDecisions.BalanceReason;
 

@@ -11,8 +11,6 @@ namespace Failover.Administration;
 /// </summary>
 internal sealed class PlanApprovals(IFailoverOperations operations, ClusterFeed feed, PlanScope scope, TimeProvider time)
 {
-    private static readonly TimeSpan Validity = TimeSpan.FromHours(1);
-
     /// <summary>An older approval belongs to other maintenance, so its expiry is not reported.</summary>
     private static readonly TimeSpan MaxReportedAge = TimeSpan.FromDays(1);
 
@@ -61,9 +59,9 @@ internal sealed class PlanApprovals(IFailoverOperations operations, ClusterFeed 
         }
 
         var successors = plan.Moves.Select(move => move.Move.To).Concat(plan.Groups.SelectMany(group => group.Successors));
-        var text = new PlanMark(scope.Subject, plan.Digest.Text).AppendTo(
-            $"{PlanTexts.ApprovalPrefix}{plan.ApprovalsNeeded} operators must approve {CountText.Of(plan.Moves.Length, "handover")} " +
-            $"to {OperatorRules.List([.. successors.Distinct().Order(StringComparer.Ordinal)])}");
+        var names = OperatorRules.List([.. successors.Distinct().Order(StringComparer.Ordinal)]);
+        var mark = new PlanMark(scope.Subject, plan.Digest.Text);
+        var text = mark.AppendTo(PlanTexts.Approval(plan.ApprovalsNeeded, plan.Moves.Length, names));
         var result = await RecordAsync(text, by, cancellationToken).ConfigureAwait(false);
 
         // Count again, because another operator may have approved at the same time.
@@ -121,12 +119,12 @@ internal sealed class PlanApprovals(IFailoverOperations operations, ClusterFeed 
         var others = StoredPlans.FindApprovals(feed.State, scope).Where(approval => needed > 1 && approval.By.Actor != caller.Actor);
         foreach (var approvals in others.GroupBy(approval => approval.By.Actor))
         {
-            var latest = approvals.MaxBy(approval => approval.At)!;
+            var latest = approvals.MaxBy(approval => approval.RecordedAt)!;
             if (approvals.LastOrDefault(approval => Compare(plan, approval) == PlanDifference.None) is { } counted)
             {
                 valid.Add(counted);
             }
-            else if (time.GetUtcNow() - latest.At < MaxReportedAge)
+            else if (time.GetUtcNow() - latest.RecordedAt < MaxReportedAge)
             {
                 lapsed.Add(new LapsedApproval(approvals.Key, Describe(Compare(plan, latest))));
             }
@@ -149,7 +147,7 @@ internal sealed class PlanApprovals(IFailoverOperations operations, ClusterFeed 
     private PlanDifference Compare(MovePlan plan, PlanApproval approval) =>
         IsRecent(approval) ? plan.CompareWith(approval) : PlanDifference.Expired;
 
-    private bool IsRecent(PlanApproval approval) => time.GetUtcNow() - approval.At < Validity;
+    private bool IsRecent(PlanApproval approval) => time.GetUtcNow() < approval.ExpiresAt;
 
     private Task<OperatorResult> RecordAsync(string text, OperatorNote by, CancellationToken cancellationToken)
     {

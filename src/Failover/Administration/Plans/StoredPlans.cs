@@ -35,7 +35,10 @@ internal static class StoredPlans
             }
             else if (ReadMove(record, scope) is { ApprovedAt: { } at } mark && repeated.Add((record.Actor, mark)))
             {
-                approvals.Add(new PlanApproval(NoteOf(record), PlanDigest.Parse(mark.Digest), at, HasBegun: true));
+                approvals.Add(new PlanApproval(NoteOf(record), PlanDigest.Parse(mark.Digest), at, HasBegun: true)
+                {
+                    RecordedAt = record.At,
+                });
             }
         }
 
@@ -70,7 +73,8 @@ internal static class StoredPlans
             return new PlanApproval(NoteOf(record), Digest: null, record.At);
         }
 
-        return mark.Subject == scope.Subject ? new PlanApproval(NoteOf(record), PlanDigest.Parse(mark.Digest), record.At) : null;
+        var approval = new PlanApproval(NoteOf(record), PlanDigest.Parse(mark.Digest), record.At);
+        return mark.Subject == scope.Subject ? approval with { ApprovalsNeeded = PlanTexts.ApprovalsNeededBy(record) } : null;
     }
 
     private static PlanMark? ReadMove(AuditRecord record, PlanScope scope) =>

@@ -125,6 +125,8 @@ const stateOf = ({ leader, term, vacancy, request, isPaused }) => [
   leader ? [bdi(leader), ` leads in term ${term}`] : bdi(vacancy),
   isPaused ? '; paused' : null,
   request?.candidate ? ['; promote ', h('strong', null, bdi(request.candidate))] : null,
+  request?.approvalsNeeded > 1 ? ['; ', h('strong', null, `${request.approvals} of ${request.approvalsNeeded} approvals`)] : null,
+  request?.approvedBy?.length > 0 ? [', by ', bdi(request.approvedBy.join(' and '))] : null,
   request ? [' ', h('span', { class: 'aside figures' }, `(request ${request.number}, revision ${request.revision})`)] : null,
 ];
 
@@ -164,7 +166,7 @@ async function submit(verb, items, form, button, onSent) {
     if (!body.dryRun) {
       accepted.forEach(item => { item.isDone = true; });
       const waiting = accepted.filter(({ row }) => verb === 'approve' && row.request.approvals + 1 < row.request.approvalsNeeded).length;
-      note = waiting > 0 ? `Other operators must also approve ${figure(waiting)} of them.` : note;
+      note = waiting > 0 ? `Still without a leader until another operator approves: ${figure(waiting)}.` : note;
       onSent();
     }
   } catch (error) {

@@ -9,6 +9,10 @@ import { displayName } from './keys.js';
 import { needsApproval, rowsOf } from './outlook.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
+import { count } from './words.js';
+
+const approvalsOf = ({ approvals }) =>
+  (approvals.length === 0 ? '' : ` Approved so far: ${approvals.map(given => `${given.candidate} by ${given.by.actor}`).join(', ')}.`);
 
 const PAUSES = [['', 'Until it is resumed'], ['300000', '5 minutes'], ['900000', '15 minutes'], ['3600000', '1 hour'], ['28800000', '8 hours']];
 
@@ -28,7 +32,7 @@ const approval = form => (form.has('approve') ? { approve: true } : {});
 export const commands = {
   'approve': {
     title: election => ['Approve a leader for ', bdi(displayName(election.name))],
-    text: election => `Request ${election.request.number}, revision ${election.request.revision}. The candidate is promoted once it has enough approvals.`,
+    text: ({ request }) => `Request ${request.number}, revision ${request.revision}. The candidate is promoted once it has ${count(request.approvalsNeeded, 'approval')}.${approvalsOf(request)}`,
     fields: ({ request }) => [
       field('Candidate', choice('candidate', request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]), request.candidate?.member)),
       tick('force', 'Force, even if the candidate is ineligible (requires a reason)', false),
