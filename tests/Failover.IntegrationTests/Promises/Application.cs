@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Failover.IntegrationTests.Promises;
 
 /// <summary>The tested application: which member runs which workload, and what its replicas record. Thread-safe.</summary>
-internal sealed class Application(int seed, Uri webhook)
+internal sealed class Application(int seed, Uri webhook, KeyStore keys, ProblemLog problems)
 {
     /// <summary>This member runs only the workloads that need one approval, so that one operator can drain it.</summary>
     public const string Spare = "n5";
@@ -22,9 +22,27 @@ internal sealed class Application(int seed, Uri webhook)
     public static Workload MisconfiguredSet { get; } = Workload.Of("set-0")!;
 
     /// <summary>Takes effect when the spare member starts.</summary>
-    public bool IsSpareMisconfigured { get; set; }
+    public bool IsSpareMisconfigured
+    {
+        get;
+        set
+        {
+            field = value;
+            Problems.Set("registration-rejected", MisconfiguredSet.Name, Spare, value);
+        }
+    }
 
-    public KeyStore Keys { get; } = new();
+    /// <summary>How long a leader service takes to stop.</summary>
+    public TimeSpan StopDelay { get; private set; }
+
+    public KeyStore Keys => keys;
+
+    public ProblemLog Problems => problems;
+
+    public SourceFaults Sources { get; } = new(keys, problems);
+
+    /// <summary>The member whose workloads each replacement replica runs, by the replacement's name.</summary>
+    public ConcurrentDictionary<string, string> Replaced { get; } = new();
 
     /// <summary>Every process, including those that have ended.</summary>
     public ConcurrentQueue<Replica> Replicas { get; } = new();
@@ -46,7 +64,23 @@ internal sealed class Application(int seed, Uri webhook)
         return workload.Approvals == 1 ? [.. hosts, Spare] : hosts;
     }
 
-    public IEnumerable<Workload> WorkloadsOf(string member) => Workload.All.Where(workload => HostsOf(workload).Contains(member));
+    public IEnumerable<Workload> WorkloadsOf(string member) =>
+        Workload.All.Where(workload => HostsOf(workload).Contains(Replaced.GetValueOrDefault(member, member)));
+
+    /// <summary>Whether the workload's key source fails on a running member.</summary>
+    public bool HasFailingSource(Workload workload) =>
+        Replicas.Any(replica => replica.Member.IsRunning && Sources.IsFailing(replica.Member.Name, workload));
+
+    /// <summary>Makes services take longer to stop than <see cref="NobodyLeadsFor"/>.</summary>
+    public void SlowDownStops() => StopDelay = 1.2 * NobodyLeadsFor;
+
+    /// <summary>Ends the faults of the services, the key sources and the keys.</summary>
+    public void Repair()
+    {
+        StopDelay = TimeSpan.Zero;
+        Sources.Heal();
+        Keys.Repair();
+    }
 
     public IReadOnlyList<string> DeclaredBy(Workload workload) => workload.Kind switch
     {
@@ -91,11 +125,13 @@ internal sealed class Application(int seed, Uri webhook)
         {
             _ = workload.Approvals switch
             {
-                0 => failover.UseKeys<StoreKeySource.Automatic>(name, ReadInterval),
-                1 => failover.UseKeys<StoreKeySource.OneApproval>(name, ReadInterval),
-                _ => failover.UseKeys<StoreKeySource.TwoApprovals>(name, ReadInterval),
+                0 => failover.UseKeys<StoreKeySource.Automatic>(name, ReadInterval, ConfigureSource),
+                1 => failover.UseKeys<StoreKeySource.OneApproval>(name, ReadInterval, ConfigureSource),
+                _ => failover.UseKeys<StoreKeySource.TwoApprovals>(name, ReadInterval, ConfigureSource),
             };
         }
+
+        static void ConfigureSource(KeySourceOptions source) => source.Timeout = TimeSpan.FromSeconds(2);
 
         void Configure(ElectionOptions election)
         {

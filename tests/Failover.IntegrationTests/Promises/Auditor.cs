@@ -18,6 +18,9 @@ internal sealed class Auditor(
     private HashSet<MemberInstance> _endedEarlier = [];
     private int _statusChecks;
 
+    /// <summary>Whether a notification has covered more elections than it lists.</summary>
+    public bool HasTruncatedNotification => console.Notifications.Any(notification => notification.IsTruncated);
+
     /// <summary>Polls for a state that an episode needs but that nothing promises. Returns false if it does not arrive.</summary>
     public static async Task<bool> TryWaitAsync(Func<bool> condition)
     {
@@ -50,7 +53,46 @@ internal sealed class Auditor(
         await RestoreAsync();
         await CheckStatusAsync(null);
         CheckHistory();
+        await ExpectAsync(
+            "every notification is resolved once its problem has ended",
+            async () => await RestoreOnceAsync() ?? AlarmChecker.FindUnresolved(console.Notifications, IsSenderRunning).FirstOrDefault());
+        CheckHistory();
     }
+
+    /// <summary>Holds the current state until a notification about the subject is open.</summary>
+    public Task AwaitNotificationAsync(string problemEvent, string subject) => ExpectAsync("every lasting problem is reported", () =>
+    {
+        var notifications = console.Notifications;
+        var isOpen = notifications.Where(one => one.Event == problemEvent && one.Subjects.Contains(subject))
+            .ExceptBy(notifications.SelectMany(one => one.Ends), one => one.Id)
+            .Any();
+        return Task.FromResult(isOpen ? null : $"no {problemEvent} for {subject} is open");
+    });
+
+    /// <summary>Holds the current state until the status reports every failing key source, and checks its advice.</summary>
+    public Task CheckAdviceAsync() => ExpectAsync("a failing key source is reported, and no removal is advised", () =>
+    {
+        var status = application.Status;
+        var unreported = application.Connected
+            .SelectMany(_ => Workload.SourcedGroups, (replica, group) => (replica.Member.Name, Group: group))
+            .Where(source => application.Sources.IsFailing(source.Name, source.Group))
+            .Where(source => status?.KeySourceProblems.Any(one => one.Member == source.Name && one.Group == source.Group.Name) != true)
+            .Select(source => $"the status lacks the failure of {source.Group.Name} on {source.Name}");
+        var misadvised = (status?.Elections ?? [])
+            .Where(election => election.NextStep?.StartsWith("remove-election", StringComparison.Ordinal) == true)
+            .Where(election => Workload.Of(election.Name) is { } workload && application.HasFailingSource(workload))
+            .Select(election => $"the status advises '{election.NextStep}'");
+        return Task.FromResult(application.Connected.Count() < RandomCluster.Names.Count
+            ? "a member has no session"
+            : unreported.Concat(misadvised).FirstOrDefault());
+    });
+
+    /// <summary>Waits for the services that a command has reported. A command that failed reports nothing.</summary>
+    public Task CheckReportAsync(CommandReport? report) => ExpectAsync(
+        "approve and drain report what then runs",
+        () => Task.FromResult(report is null
+            ? null
+            : ReportChecker.FindMismatch(report, observer.ReadLedger(), application.Runs, application.FindServed().Values)));
 
     /// <summary>Lets operators approve, resume and remove until exactly the declared elections exist, and all are served.</summary>
     public async Task RestoreAsync()
@@ -72,6 +114,7 @@ internal sealed class Auditor(
             HasSession = status.HasSession,
             Unserved = [.. selected.Except(served)],
             HasInvalidRegistration = application.IsSpareMisconfigured && (workload is null || workload == Application.MisconfiguredSet),
+            HasFailingSource = Workload.SourcedGroups.Where(application.HasFailingSource).Any(group => (workload ?? group) == group),
         });
         MarkIf(mismatch is null && run.ExitCode == 0, Situation.StatusCheckPassed);
         MarkIf(mismatch is null && run.ExitCode == 3, Situation.StatusCheckUnreachable);
@@ -93,6 +136,9 @@ internal sealed class Auditor(
     }
 
     private bool IsHeldByAnyMember(string election) => cluster.Running.Any(member => member.LeadershipOf(election) is { IsHeld: true });
+
+    private bool IsSenderRunning(Notification notification) => application.Replicas.Any(
+        replica => replica.IsAlive && replica.Member.Name == notification.Member && replica.CreatedAt <= notification.At);
 
     private Task AwaitNotificationsAsync()
     {
@@ -118,6 +164,11 @@ internal sealed class Auditor(
         ReportFirst(
             "every resolution ends a notification",
             NotificationChecker.FindStrayResolutions(vacancies, notifications, ledger.HasCoordinatorChanged));
+        var problems = observer.ReadProblems();
+        ReportFirst(
+            "every notification reports a problem that existed",
+            AlarmChecker.FindFalseAlarms(notifications, problems, Application.NobodyLeadsFor));
+        ReportFirst("no vacancy is resolved while it lasts", AlarmChecker.FindEarlyResolutions(notifications, problems));
         ReportFirst("nobody leads without the required approvals", ApprovalChecker.FindUnapproved(runs, ledger, consents));
         ReportFirst("an operator's approval is used only for its plan", PlanChecker.FindUncovered(ledger, consents));
         ReportFirst("a key that operators must decide on is kept", ledger.WrongRetirements);

@@ -131,6 +131,7 @@ internal sealed class FaultEpisodes(
         await auditor.RestoreAsync();
         await auditor.HoldAsync();
         await auditor.CheckStatusAsync(Application.MisconfiguredSet);
+        await auditor.AwaitNotificationAsync("registration-rejected", Application.MisconfiguredSet.Name);
         await RestartSpareAsync(isMisconfigured: false);
         return true;
     }

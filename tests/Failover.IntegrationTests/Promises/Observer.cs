@@ -4,7 +4,7 @@ using Failover.IntegrationTests.Randomized;
 
 namespace Failover.IntegrationTests.Promises;
 
-/// <summary>Polls the members' public status, and records the vacancies and the whole audit trail. Thread-safe.</summary>
+/// <summary>Polls the members' public status, and records the vacancies, the outages and the whole audit trail. Thread-safe.</summary>
 internal sealed class Observer : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -36,6 +36,15 @@ internal sealed class Observer : IAsyncDisposable
         }
     }
 
+    /// <summary>Returns every problem so far, from all sources.</summary>
+    public IReadOnlyList<Problem> ReadProblems()
+    {
+        var ledger = ReadLedger();
+        var beforeFirstLeader = ReadVacancies().Where(vacancy => vacancy is { IsFirst: true, Request: 0 }).Select(vacancy =>
+            new Problem("nobody-leads", vacancy.Election!, vacancy.Began) { Ended = vacancy.IsOpen ? null : vacancy.LastSeen });
+        return [.. ledger.Problems, .. beforeFirstLeader, .. _application.Problems.Read()];
+    }
+
     /// <summary>Includes everything that any member has applied by now.</summary>
     public AuditLedger ReadLedger()
     {
@@ -52,6 +61,7 @@ internal sealed class Observer : IAsyncDisposable
         lock (_lock)
         {
             ReadAudit();
+            RecordOutages();
             var now = TimeProvider.System.GetUtcNow();
             var connected = _application.Connected.ToArray();
             var coordinator = connected.FirstOrDefault(replica => replica.Operations.Status.Coordinator == replica.Member.Name);
@@ -79,7 +89,7 @@ internal sealed class Observer : IAsyncDisposable
     {
         foreach (var election in elections.Where(election => election.Leader is null))
         {
-            yield return new Vacancy(election.Name, election.Since);
+            yield return new Vacancy(election.Name, election.Since) { IsFirst = election.History.Count == 0 };
             if (election.Request is { } request)
             {
                 yield return new Vacancy(election.Name, request.OpenedAt, request.Number);
@@ -100,6 +110,19 @@ internal sealed class Observer : IAsyncDisposable
         catch (Exception error)
         {
             journal.Report("the status and the audit trail can be read", error.ToString());
+        }
+    }
+
+    private void RecordOutages()
+    {
+        foreach (var replica in _application.Replicas)
+        {
+            var (status, process) = (replica.IsAlive ? replica.Operations.Status : null, replica.Member.ToString());
+            _application.Problems.Set("no-majority", replica.Member.Name, process, status?.HasSession == false);
+            foreach (var server in RandomCluster.Servers)
+            {
+                _application.Problems.Set("voter-down", server, process, status?.Voters?.Down.Contains(server) == true);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ using Failover.Cli;
 using Failover.Cli.Output;
 using Failover.IntegrationTests.Promises.Checks;
 using Failover.IntegrationTests.Randomized;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -29,7 +30,10 @@ internal sealed class OperatorConsole : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Services.AddTransient(_ => _queried!);
-        builder.Services.Configure<FailoverHttpOptions>(options => options.AllowAnonymousOnLoopback = true);
+        builder.Services.AddAuthentication(NameAsToken.Name).AddScheme<AuthenticationSchemeOptions, NameAsToken>(NameAsToken.Name, null);
+        builder.Services.AddAuthorizationBuilder()
+            .AddPolicy(FailoverPolicies.View, policy => policy.RequireAuthenticatedUser())
+            .AddPolicy(FailoverPolicies.Operate, policy => policy.RequireAuthenticatedUser());
         _server = builder.Build();
         _server.MapFailover();
         _server.MapPost("/webhook", async context =>
@@ -37,6 +41,10 @@ internal sealed class OperatorConsole : IAsyncDisposable
             var body = await context.Request.ReadFromJsonAsync<JsonElement>(context.RequestAborted);
             _notifications.Enqueue(Notification.Parse(body, TimeProvider.System.GetUtcNow()));
             journal.Log($"webhook {body}");
+            if (body.ToString().Contains(SourceFaults.Secret, StringComparison.Ordinal))
+            {
+                journal.Report("no notification quotes the message of a key source's exception", body.ToString());
+            }
         });
     }
 
@@ -48,6 +56,14 @@ internal sealed class OperatorConsole : IAsyncDisposable
 
     /// <summary>Runs <c>failover status --check</c> against a member, for one workload or for all elections.</summary>
     public async Task<StatusCheckRun> CheckStatusAsync(IFailoverOperations member, Workload? workload)
+    {
+        string[] selector = workload is null ? [] : ["--name", workload.Name];
+        var run = await RunAsync(member, Operators.Names[0], ["status", "--check", .. selector]);
+        return new StatusCheckRun(run.ExitCode, run.Output);
+    }
+
+    /// <summary>Runs the CLI against a member, as an operator. Only one command may run at a time.</summary>
+    public async Task<CliRun> RunAsync(IFailoverOperations member, string actor, string[] arguments)
     {
         _queried = member;
         using var output = new StringWriter();
@@ -62,9 +78,8 @@ internal sealed class OperatorConsole : IAsyncDisposable
             Variable = _ => null,
             Clock = TimeProvider.System,
         });
-        string[] selector = workload is null ? [] : ["--name", workload.Name];
-        var exitCode = await cli.RunAsync(["status", "--check", "--server", _server.Urls.Single(), .. selector]);
-        return new StatusCheckRun(exitCode, output.ToString());
+        var exitCode = await cli.RunAsync([.. arguments, "--server", _server.Urls.Single(), "--token", actor]);
+        return new CliRun(exitCode, output.ToString());
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();

@@ -73,6 +73,24 @@ internal sealed class Operators(Application application, Journal journal)
             return new PlanResult(report, problem is null && report.Remaining == 0, problem ?? "no problem");
         });
 
+    /// <summary>Records a command with <c>--yes</c>, which agrees to whichever successors are proposed. Returns its reason.</summary>
+    public string AgreeUnseen(string actor, string? plan)
+    {
+        var reason = NextNote(actor).Reason!;
+        IReadOnlyList<string> members = [.. RandomCluster.Names, .. application.Replaced.Keys];
+        Record(new Consent(actor, reason, []) { Plan = plan, Groups = Workload.All.ToDictionary(workload => workload.Name, _ => members) });
+        return reason;
+    }
+
+    /// <summary>Records that a drain or balance has used up its approvals.</summary>
+    public void Complete(string plan)
+    {
+        foreach (var consent in Consents.Where(consent => consent.Plan == plan && consent.CompletedAt is null))
+        {
+            Record(consent with { CompletedAt = TimeProvider.System.GetUtcNow() });
+        }
+    }
+
     /// <summary>Previews a plan, and then approves it. <paramref name="send"/> gets the reviewed digest, or null for the preview.</summary>
     private async Task<BalanceReport?> ApprovePlanAsync(
         string actor, string plan, string? drained, Func<IFailoverOperations, OperatorNote, string?, Task<PlanResult>> send)
@@ -149,14 +167,6 @@ internal sealed class Operators(Application application, Journal journal)
         {
             _consents.RemoveAll(known => known.Reason == consent.Reason);
             _consents.Add(consent);
-        }
-    }
-
-    private void Complete(string plan)
-    {
-        foreach (var consent in Consents.Where(consent => consent.Plan == plan && consent.CompletedAt is null))
-        {
-            Record(consent with { CompletedAt = TimeProvider.System.GetUtcNow() });
         }
     }
 

@@ -10,12 +10,12 @@ internal static class PromiseScenario
 
     /// <summary>The situations that an episode brings about.</summary>
     public static IReadOnlyList<Situation> Episodes { get; } =
-        [.. Enum.GetValues<Situation>().Where(situation => situation <= Situation.PlanChangedBetweenApprovals)];
+        [.. Enum.GetValues<Situation>().Where(situation => situation <= Situation.RandomFaultsOfApplication)];
 
-    /// <summary>Runs every episode in an order that the seed selects, and the random faults three times.</summary>
+    /// <summary>Runs every episode in an order that the seed selects, and the random faults of the cluster twice.</summary>
     public static Task RunAsync(Journal journal)
     {
-        Situation[] episodes = [.. Episodes, Situation.RandomFaults, Situation.RandomFaults];
+        Situation[] episodes = [.. Episodes, Situation.RandomFaults];
         new Random(journal.Seed).Shuffle(episodes);
         return RunAsync(journal, episodes);
     }
@@ -25,7 +25,7 @@ internal static class PromiseScenario
         var random = new Random(journal.Seed);
         await using var console = new OperatorConsole(journal);
         await console.StartAsync();
-        var application = new Application(journal.Seed, console.Webhook);
+        var application = new Application(journal.Seed, console.Webhook, new KeyStore(), new ProblemLog());
         var safety = new SafetyChecker(journal) { ComparisonInterval = 64 };
         await using var cluster = new RandomCluster(initialVoters: 3, journal, safety, application.Register);
         await using var observer = new Observer(application, journal);
@@ -35,9 +35,13 @@ internal static class PromiseScenario
         var churn = new KeyChurn(application.Keys, random, journal);
         var failures = new FaultEpisodes(cluster, application, operators, auditor, random, journal);
         var maintenance = new MaintenanceEpisodes(application, operators, churn, random, journal);
+        var sources = new KeySourceEpisodes(cluster, application, operators, auditor, random, journal);
+        var cli = new CliOperators(application, operators, console, journal);
+        var commands = new CommandEpisodes(cluster, application, cli, auditor, churn, journal);
+        var chance = new RandomEpisode(application, operators, faults, churn, random);
         var actions = new Dictionary<Situation, Func<Task<bool>>>
         {
-            [Situation.RandomFaults] = new RandomEpisode(application, operators, faults, churn, random).RunAsync,
+            [Situation.RandomFaults] = chance.RunAsync,
             [Situation.FailureAfterReportedVacancy] = failures.FailAfterReportedVacancyAsync,
             [Situation.LeaveWithoutSession] = failures.LeaveWithoutSessionAsync,
             [Situation.RejoinAfterRejection] = failures.RejoinAfterRejectionAsync,
@@ -46,6 +50,13 @@ internal static class PromiseScenario
             [Situation.MaintenanceByOneOperator] = maintenance.MaintainWithOneOperatorAsync,
             [Situation.MaintenanceByTwoOperators] = maintenance.MaintainWithTwoOperatorsAsync,
             [Situation.PlanChangedBetweenApprovals] = maintenance.ChangePlanBetweenApprovalsAsync,
+            [Situation.ReplacementBetweenApprovals] = commands.ReplaceBetweenApprovalsAsync,
+            [Situation.DrainOfSlowServices] = commands.DrainSlowServicesAsync,
+            [Situation.KeySourcesFail] = sources.FailAndRestartAsync,
+            [Situation.KeySourcesReturnNothing] = sources.ReturnNothingAsync,
+            [Situation.KeySourcesDiffer] = sources.DifferAsync,
+            [Situation.ManyKeysVacant] = sources.VacateManyKeysAsync,
+            [Situation.RandomFaultsOfApplication] = () => chance.RunWithApplicationFaultsAsync(sources),
         };
 
         await auditor.SettleAsync();
@@ -57,7 +68,7 @@ internal static class PromiseScenario
                 journal.Step($"episode {episode}, attempt {attempt}");
                 isReached = await actions[episode]();
                 await faults.HealAsync();
-                application.Keys.Repair();
+                application.Repair();
                 await auditor.SettleAsync();
             }
 

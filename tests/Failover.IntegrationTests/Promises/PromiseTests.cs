@@ -14,23 +14,38 @@ public sealed class PromiseTests(ITestOutputHelper output)
         [3] = [Situation.RejoinAfterRejection, Situation.PlanChangedBetweenApprovals, Situation.MajorityLost],
     };
 
+    /// <summary>The remaining episodes, by seed. Most of them wait for a backoff or for a resolution that takes 10 s.</summary>
+    private static readonly Dictionary<int, Situation[]> SlowRun = new()
+    {
+        [4] = [Situation.KeySourcesFail, Situation.KeySourcesDiffer],
+        [5] = [Situation.ReplacementBetweenApprovals, Situation.KeySourcesReturnNothing, Situation.ManyKeysVacant],
+        [6] = [Situation.DrainOfSlowServices, Situation.RandomFaultsOfApplication],
+    };
+
     [Fact]
-    public Task The_promises_hold_in_every_situation() =>
-        RunAsync(ShortRun.Keys, journal => PromiseScenario.RunAsync(journal, ShortRun[journal.Seed]));
+    public Task The_promises_hold_through_faults_of_the_cluster() => RunAsync(
+        ShortRun.Keys,
+        journal => PromiseScenario.RunAsync(journal, ShortRun[journal.Seed]),
+        Enum.GetValues<Situation>().Except(SlowRun.Values.SelectMany(episodes => episodes)));
+
+    [MoreFact]
+    public Task The_promises_hold_through_faults_of_the_application() => RunAsync(
+        SlowRun.Keys, journal => PromiseScenario.RunAsync(journal, SlowRun[journal.Seed]), SlowRun.Values.SelectMany(episodes => episodes));
 
     [OptInFact(ScenarioRunner.MinutesVariable)]
-    public Task The_promises_hold_in_random_series_of_situations() => RunAsync(ScenarioRunner.ReadSeeds(), PromiseScenario.RunAsync);
+    public Task The_promises_hold_in_random_series_of_situations() =>
+        RunAsync(ScenarioRunner.ReadSeeds(), PromiseScenario.RunAsync, Enum.GetValues<Situation>());
 
-    private async Task RunAsync(IEnumerable<int> seeds, Func<Journal, Task> scenario)
+    private async Task RunAsync(IEnumerable<int> seeds, Func<Journal, Task> scenario, IEnumerable<Situation> expected)
     {
         var runner = new ScenarioRunner("promises", output)
         {
             ConcurrentScenarios = 3,
             EntriesPerSnapshot = 50,
-            Timeout = TimeSpan.FromMinutes(10),
+            Timeout = TimeSpan.FromMinutes(15),
         };
         var marks = await runner.RunAsync(seeds, scenario);
-        var missed = Enum.GetNames<Situation>().Except(marks).ToArray();
+        var missed = expected.Select(situation => situation.ToString()).Except(marks).ToArray();
         Assert.True(missed.Length == 0, $"No scenario reached these situations: {string.Join(", ", missed)}.");
     }
 }

@@ -9,13 +9,26 @@ internal sealed class RandomEpisode(
 {
     private const int Steps = 16;
 
-    public async Task<bool> RunAsync()
+    public Task<bool> RunAsync() => RunAsync(churn.ChangeOneKey);
+
+    /// <summary>In addition, the key sources misbehave, and services are slow to stop.</summary>
+    public Task<bool> RunWithApplicationFaultsAsync(KeySourceEpisodes sources)
+    {
+        application.SlowDownStops();
+        return RunAsync(() =>
+        {
+            churn.ChangeOneKey();
+            sources.ChangeOneFault();
+        });
+    }
+
+    private async Task<bool> RunAsync(Action changeApplication)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(150));
         var commands = SendCommandsAsync(new Random(random.Next()), timer);
         for (var step = 0; step < Steps; step++)
         {
-            churn.ChangeOneKey();
+            changeApplication();
             await faults.InjectAsync(1);
         }
 

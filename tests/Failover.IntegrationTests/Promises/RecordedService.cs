@@ -4,7 +4,7 @@ using Failover.Membership;
 
 namespace Failover.IntegrationTests.Promises;
 
-/// <summary>A leader service that records when it runs, and fails for a broken key.</summary>
+/// <summary>A leader service that records when it runs. It fails for a broken key, and can be slow to stop.</summary>
 internal sealed class RecordedService(Application application, MemberInstance member, ClusterFeed feed, SafetyChecker safety)
     : LeaderService
 {
@@ -19,6 +19,7 @@ internal sealed class RecordedService(Application application, MemberInstance me
 
         application.Running[leadership] = member.Name;
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Delay(application.StopDelay, TimeProvider.System, CancellationToken.None);
         application.Running.TryRemove(leadership, out _);
     }
 }

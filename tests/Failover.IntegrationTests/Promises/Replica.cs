@@ -12,6 +12,11 @@ internal sealed class Replica(Application application, MemberInstance member, IF
 
     public IFailoverOperations Operations => operations;
 
+    public DateTimeOffset CreatedAt { get; } = TimeProvider.System.GetUtcNow();
+
+    /// <summary>Whether the process is starting or running.</summary>
+    public bool IsAlive => !member.HasEnded;
+
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         application.Replicas.Enqueue(this);

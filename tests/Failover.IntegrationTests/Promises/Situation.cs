@@ -12,6 +12,13 @@ internal enum Situation
     MaintenanceByOneOperator,
     MaintenanceByTwoOperators,
     PlanChangedBetweenApprovals,
+    ReplacementBetweenApprovals,
+    DrainOfSlowServices,
+    KeySourcesFail,
+    KeySourcesReturnNothing,
+    KeySourcesDiffer,
+    ManyKeysVacant,
+    RandomFaultsOfApplication,
 
     // Those above are episodes. The rest are found in the recorded history.
     VacancyReported,

@@ -7,7 +7,7 @@ namespace Failover.IntegrationTests.Promises;
 internal abstract class StoreKeySource(Application application, MemberInstance member, string group) : IElectionKeySource
 {
     public Task<IReadOnlyCollection<string>> GetKeysAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyCollection<string>>(application.Keys.Read(member.Name, Workload.Of(group)!));
+        application.Sources.ReadAsync(member.Name, Workload.Of(group)!, cancellationToken);
 
     public sealed class Automatic(Application application, MemberInstance member) : StoreKeySource(application, member, "sourced-0");
 

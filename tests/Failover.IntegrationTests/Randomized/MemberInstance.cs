@@ -30,6 +30,9 @@ internal sealed class MemberInstance(string name, int number, Journal journal, S
 
     public bool IsRunning => _member is { IsGone: false };
 
+    /// <summary>Unlike the opposite of <see cref="IsRunning"/>, this is false while the host starts.</summary>
+    public bool HasEnded => _member is { IsGone: true };
+
     public AppliedState State => new(_feed!);
 
     public IFailoverOperations Operations => _member!.Operations();

@@ -8,6 +8,7 @@ internal sealed class AuditLedger
     private readonly Dictionary<string, ElectionFacts> _elections = [];
     private readonly List<RecordedPromotion> _promotions = [];
     private readonly List<string> _wrongRetirements = [];
+    private readonly List<Problem> _endedProblems = [];
 
     /// <summary>The command that drained each member, or null if it has been undrained.</summary>
     private readonly Dictionary<string, Signature?> _drains = [];
@@ -35,7 +36,17 @@ internal sealed class AuditLedger
     /// <summary>Describes the elections that the cluster retired although they had to be kept.</summary>
     public IReadOnlyList<string> WrongRetirements => _wrongRetirements;
 
+    /// <summary>The vacancies and requests. The time before an election's first leader has no record.</summary>
+    public IEnumerable<Problem> Problems => _endedProblems.Concat(_elections.Values.SelectMany(facts => facts.Since).SelectMany(ProblemOf));
+
     public ElectionFacts FactsOf(string election) => _elections.GetValueOrDefault(election) ?? new ElectionFacts();
+
+    private static Problem[] ProblemOf(AuditRecord record) => record.Verb switch
+    {
+        "vacated" => [new Problem("nobody-leads", record.Election!, record.At)],
+        "request-opened" => [new Problem("request-opened", record.Election!, record.At)],
+        _ => [],
+    };
 
     private static string? MemberOf(AuditRecord record) => record.Member?.Split('#')[0];
 
@@ -76,6 +87,13 @@ internal sealed class AuditLedger
     private void Apply(string election, AuditRecord record)
     {
         var facts = _elections[election] = FactsOf(election);
+        if (record.Verb is "promoted" or "election-removed")
+        {
+            // A vacancy that ends in the entry in which it began was never visible.
+            var visible = facts.Since.Where(earlier => earlier.Index < record.Index);
+            _endedProblems.AddRange(visible.SelectMany(ProblemOf).Select(problem => problem with { Ended = record.At }));
+        }
+
         switch (record.Verb)
         {
             case "promoted":

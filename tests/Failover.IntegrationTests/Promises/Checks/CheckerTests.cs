@@ -9,6 +9,7 @@ public sealed class CheckerTests
     private static readonly Vacancy Lasting = new(Acme, Noon) { Observed = NotificationChecker.Deadline, LastSeen = Noon.AddSeconds(20) };
     private static readonly Notification Report = new(Noon.AddSeconds(2), "a", "nobody-leads") { Elections = [Acme] };
     private static readonly Notification Resolution = new(Noon.AddSeconds(21), "b", "leads-again") { Elections = [Acme], Ends = ["a"] };
+    private static readonly Problem Ended = new("nobody-leads", Acme, Noon) { Ended = Noon.AddSeconds(20) };
     private static readonly Consent Alice = new("alice", "[1]", []) { Plan = "drain n1", Groups = new() { ["manual-2"] = ["n2"] } };
     private static readonly Consent Bob = Alice with { Actor = "bob", Reason = "[2]" };
     private static readonly AuditLedger NoRecords = new([]);
@@ -49,6 +50,50 @@ public sealed class CheckerTests
         Assert.Empty(NotificationChecker.FindStrayResolutions([inherited], [Resolution], hasCoordinatorChanged: true));
         Assert.Single(NotificationChecker.FindStrayResolutions([inherited], [Resolution, Report], hasCoordinatorChanged: false));
         Assert.Single(NotificationChecker.FindStrayResolutions([Lasting], [Resolution], hasCoordinatorChanged: true));
+    }
+
+    [Fact]
+    public void A_truncated_notification_covers_only_the_elections_after_its_last()
+    {
+        var truncated = Report with { Elections = ["manual-2~a"], IsTruncated = true };
+        Assert.Empty(NotificationChecker.FindUnreported([Lasting], [truncated]));
+        Assert.Single(NotificationChecker.FindUnreported([Lasting], [truncated with { IsTruncated = false }]));
+        Assert.Single(NotificationChecker.FindUnreported([Lasting], [truncated with { Elections = ["manual-2~b"] }]));
+    }
+
+    [Fact]
+    public void A_notification_needs_a_recent_problem_of_its_kind_that_has_lasted_for_the_delay()
+    {
+        var delay = TimeSpan.FromSeconds(1);
+        Assert.Empty(AlarmChecker.FindFalseAlarms([Report, Resolution], [Ended], delay));
+        Assert.Single(AlarmChecker.FindFalseAlarms([Report with { At = Noon.AddSeconds(0.5) }], [Ended], delay));
+        Assert.Single(AlarmChecker.FindFalseAlarms([Report with { At = Noon.AddMinutes(5) }], [Ended], delay));
+        Assert.Single(AlarmChecker.FindFalseAlarms([Report], [Ended with { Event = "request-opened" }], delay));
+        Assert.Single(AlarmChecker.FindFalseAlarms([Report], [Ended with { Subject = "manual-2~other" }], delay));
+    }
+
+    [Fact]
+    public void A_notification_is_resolved_after_its_problem_unless_its_sender_has_stopped()
+    {
+        Assert.Empty(AlarmChecker.FindUnresolved([Report, Resolution], _ => true));
+        Assert.Empty(AlarmChecker.FindUnresolved([Report], _ => false));
+        Assert.Single(AlarmChecker.FindUnresolved([Report], _ => true));
+        Assert.Single(AlarmChecker.FindUnresolved([Resolution, Report], _ => true));
+        Assert.Empty(AlarmChecker.FindEarlyResolutions([Report, Resolution], [Ended]));
+        Assert.Single(AlarmChecker.FindEarlyResolutions([Report, Resolution], [Ended with { Ended = Noon.AddSeconds(22) }]));
+    }
+
+    [Fact]
+    public void A_command_must_report_the_services_that_it_started_and_the_elections_that_still_wait()
+    {
+        var (ledger, run) = (AfterCrash().Promote("n2", Alice, Bob).Ledger, new ServiceRun(Acme, 2, "n2"));
+        var (first, second) = (new CommandReport("[1]", "", 0) { Requested = 1, Waiting = 1 }, new CommandReport("[2]", "", 1));
+        Assert.Null(ReportChecker.FindMismatch(first, ledger, [run], ["n2"]));
+        Assert.Null(ReportChecker.FindMismatch(second, ledger, [run], ["n2"]));
+        Assert.NotNull(ReportChecker.FindMismatch(first with { Waiting = 0 }, ledger, [run], ["n2"]));
+        Assert.NotNull(ReportChecker.FindMismatch(first with { Promoted = 1 }, ledger, [run], ["n2"]));
+        Assert.NotNull(ReportChecker.FindMismatch(second, ledger, [], []));
+        Assert.NotNull(ReportChecker.FindMismatch(second with { Drained = "n1" }, ledger, [run], ["n1", "n2"]));
     }
 
     [Fact]

@@ -9,6 +9,7 @@ internal static class ExitCodeChecker
         {
             { HasSession: false } => (3, "the member is not connected"),
             { HasInvalidRegistration: true } => (5, "a registration is rejected"),
+            { HasFailingSource: true } => (5, "a key source fails"),
             { Unserved: [var election, ..] } => (5, $"{election} has no leader"),
             _ => (0, "every election has a leader"),
         };

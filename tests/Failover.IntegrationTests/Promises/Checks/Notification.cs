@@ -8,6 +8,17 @@ internal sealed record Notification(DateTimeOffset At, string Id, string Event)
     /// <summary>The elections that it names.</summary>
     public IReadOnlyList<string> Elections { get; init; } = [];
 
+    /// <summary>Whether it covers more elections than it lists.</summary>
+    public bool IsTruncated { get; init; }
+
+    /// <summary>The sender.</summary>
+    public string Member { get; init; } = "";
+
+    public string? Voter { get; init; }
+
+    /// <summary>What it reports a problem of: elections or workloads, a voter, or else its sender.</summary>
+    public IReadOnlyList<string> Subjects => Elections.Count > 0 ? Elections : [Voter ?? Member];
+
     /// <summary>The ids of the notifications that it resolves.</summary>
     public IReadOnlyList<string> Ends { get; init; } = [];
 
@@ -15,8 +26,15 @@ internal sealed record Notification(DateTimeOffset At, string Id, string Event)
         new(at, body.GetProperty("id").GetString()!, body.GetProperty("event").GetString()!)
         {
             Elections = ReadAll(body, body.TryGetProperty("elections", out _) ? "elections" : "election"),
+            IsTruncated = body.TryGetProperty("count", out var count) && count.GetInt32() > ReadAll(body, "elections").Length,
+            Member = body.GetProperty("member").GetString()!,
+            Voter = ReadAll(body, "voter").FirstOrDefault(),
             Ends = ReadAll(body, "ends"),
         };
+
+    /// <summary>Whether it lists the election, or may have omitted it from the end of its sorted list.</summary>
+    public bool Covers(string election) => Elections.Contains(election)
+        || (IsTruncated && Workload.Of(election) == Workload.Of(Elections[^1]) && string.CompareOrdinal(election, Elections[^1]) > 0);
 
     private static string[] ReadAll(JsonElement body, string property)
     {

@@ -26,7 +26,7 @@ internal static class NotificationChecker
         }
 
         return notifications.Any(one => one.At >= vacancy.Began
-            && one.Elections.Contains(election)
+            && one.Covers(election)
             && (one.Event is "request-opened" or "request-escalated" || (one.Event == "nobody-leads" && vacancy.Request == 0)));
     }
 

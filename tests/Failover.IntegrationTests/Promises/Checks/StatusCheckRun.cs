@@ -11,4 +11,7 @@ internal sealed record StatusCheckRun(int ExitCode, string Output)
 
     /// <summary>Whether a member was running with settings that the cluster must reject.</summary>
     public bool HasInvalidRegistration { get; init; }
+
+    /// <summary>Whether the key source of a selected group was failing on a running member.</summary>
+    public bool HasFailingSource { get; init; }
 }

@@ -29,6 +29,11 @@ internal sealed record Workload(string Name, WorkloadKind Kind, int Approvals)
 
     public static IReadOnlyList<Workload> Groups { get; } = [.. All.Where(workload => workload.IsGroup)];
 
+    public static IReadOnlyList<Workload> SourcedGroups { get; } = [.. All.Where(workload => workload.Kind == WorkloadKind.SourcedGroup)];
+
+    /// <summary>How a notification names a whole group.</summary>
+    public string AllKeys => $"{Name}~*";
+
     public bool IsGroup => Kind is WorkloadKind.SourcedGroup or WorkloadKind.ManualGroup;
 
     /// <summary>Returns the workload of an election, or null for the elections that the safety test registers on every member.</summary>
