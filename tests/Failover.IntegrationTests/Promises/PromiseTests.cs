@@ -17,8 +17,8 @@ public sealed class PromiseTests(ITestOutputHelper output)
     /// <summary>The remaining episodes, by seed. Most of them wait for a backoff or for a resolution that takes 10 s.</summary>
     private static readonly Dictionary<int, Situation[]> SlowRun = new()
     {
-        [4] = [Situation.KeySourcesFail, Situation.KeySourcesDiffer],
-        [5] = [Situation.ReplacementBetweenApprovals, Situation.KeySourcesReturnNothing, Situation.ManyKeysVacant],
+        [4] = [Situation.KeySourcesFail, Situation.KeySourcesDiffer, Situation.ReplacementBetweenApprovals],
+        [5] = [Situation.KeySourcesReturnNothing, Situation.ManyKeysVacant],
         [6] = [Situation.DrainOfSlowServices, Situation.RandomFaultsOfApplication],
     };
 
