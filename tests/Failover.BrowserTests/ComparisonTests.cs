@@ -49,7 +49,6 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await page.EndFaultAsync();
         await page.SettleAsync();
         await Expect(page.Page.Locator(".members .hurt")).ToHaveCountAsync(0);
-        await Expect(page.Automatic.Locator(".result")).ToContainTextAsync("Predicted 3 s");
         await page.Button("Results").ClickAsync();
         await Expect(page.Page.Locator("#results tbody th").Last).ToContainTextAsync(title);
         await CheckNothingLostAsync();
@@ -76,12 +75,28 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     }
 
     [MoreFact]
+    public async Task Without_phones_the_teacher_enters_the_predicted_times()
+    {
+        await using var view = await chromium.OpenAsync(1280, height: 800);
+        var page = await OpenAsync(view);
+        await page.SelectAsync("kill-leader");
+        await page.Automatic.Locator("input").FillAsync("3");
+
+        await page.StartAsync();
+
+        await Expect(page.Automatic.Locator(".result")).ToContainTextAsync("Predicted 3 s");
+        await page.EndFaultAsync();
+        await page.SettleAsync();
+    }
+
+    [MoreFact]
     public async Task Invalid_requests_are_rejected_and_starting_over_clears_the_results()
     {
         await using var view = await chromium.OpenAsync();
         var page = await OpenAsync(view);
         Assert.Equal(400, await PostAsync(page, "faults/slow-links", """{ "seconds": 1e9 }"""));
         Assert.Equal(400, await PostAsync(page, "faults/slow-links", """{ "predictions": { "nobody": 1 } }"""));
+        Assert.Equal(400, await PostAsync(page, "questions/hang-leader", """{ "seconds": -1 }"""));
         Assert.Equal(404, await PostAsync(page, "faults/explode", "{}"));
         await page.RunAsync("slow-links");
         await Expect(page.Page.Locator("#results tbody th").Last).ToContainTextAsync("Add latency");
@@ -112,11 +127,11 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await page.SettleAsync();
         await page.SelectAsync("hang-leader");
         await Expect(phone.Locator("#prediction h2")).ToHaveTextAsync("Should a frozen leader be replaced?");
-        await page.Page.Locator("#seconds input[value='60'] + span").ClickAsync();
-        await Expect(phone.Locator("#prediction .asks")).ToHaveTextAsync("Freeze the leader for 60 s");
+        await page.SelectDurationAsync(60);
+        await Expect(phone.Locator("#prediction .asks")).ToHaveTextAsync("Freeze the leader, 60 s");
         await phone.Locator("[name=answer][value=false]").ClickAsync();
         await Expect(phone.Locator("[aria-pressed=true]:visible")).ToHaveTextAsync("No");
-        await Expect(page.Page.Locator("#lesson")).ToContainTextAsync("So far: 0 yes, 1 no.");
+        await Expect(page.Page.Locator("#answers b")).ToHaveTextAsync(["0", "1"]);
         await view.ScreenshotAsync("comparison-phone-predict");
         await projector.ScreenshotAsync("comparison-predict");
         Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
@@ -140,12 +155,16 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await page.EndFaultAsync();
         await page.SettleAsync();
 
-        // The right answer depends on how long the freeze lasted on this machine, so ExperimentTests checks the score.
-        await Expect(phone.Locator("#prediction .score")).ToContainTextAsync("You predicted no.");
-        await view.ScreenshotAsync("comparison-phone-score");
+        var outcome = phone.Locator("#prediction .outcome p:not(.name)");
+        await Expect(page.Next).ToBeVisibleAsync();
+        await Expect(outcome).ToHaveTextAsync(["No", (await page.Page.Locator("#lesson").TextContentAsync())!]);
+        await view.ScreenshotAsync("comparison-phone-outcome");
 
-        await page.Page.GotoAsync($"{_address}/report");
-        await page.Button("1 min").ClickAsync();
+        await page.SelectDurationAsync(5);
+        await Expect(phone.Locator("#prediction .asks")).ToHaveTextAsync("Freeze the leader, 5 s");
+        await Expect(phone.Locator("#outcomes")).ToBeEmptyAsync();
+
+        await page.Page.Locator("#report").ClickAsync();
         await Expect(page.Page.Locator("#year .answer")).Not.ToHaveCountAsync(0);
         await Expect(page.Page.Locator("#year .marktext")).ToContainTextAsync("class median");
         projector.AssertClean();

@@ -9,7 +9,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>The lesson's pages, with the recorded snapshots of a lesson of twelve experiments.</summary>
+/// <summary>The lesson's pages, with the recorded snapshots of a real lesson.</summary>
 public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Markup = "<img src=x onerror=alert(1)>\"'&<script>alert(2)</script>";
@@ -61,7 +61,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
             await ClickAsync("#tabs [data-view=experiment]", $"{width}-experiment");
         }
 
-        Assert.Equal(12, Last["results"]!.AsArray().Count);
+        Assert.InRange(Last["results"]!.AsArray().Count, 9, int.MaxValue);
         Assert.True(problems.Count == 0, string.Join('\n', problems));
         _view.AssertClean();
 
@@ -80,6 +80,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 
     [Theory]
     [InlineData("coordinator")]
+    [InlineData("coordinator crash")]
     [InlineData("majority")]
     public async Task Every_step_of_a_replay_fits_on_any_screen(string experiment)
     {
@@ -105,18 +106,18 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     public async Task A_hint_next_to_a_warning_cuts_nothing_off()
     {
         var snapshot = _lesson["partition"]!;
-        (snapshot["hasFence"], snapshot["unasked"]) = (false, 2);
+        (snapshot["obstacle"], snapshot["unasked"]) = (null, 2);
         await RecordedLesson.OpenAsync(_view.Page);
         await _view.Page.RouteAsync("**/faults/*", route => route.FulfillAsync(new()
         {
             Status = 409,
-            Json = new { detail = "Operator-approved has no leader. Promote one before the next experiment." },
+            Json = new { detail = "Run waits until the Operator-approved cluster has a leader." },
         }));
         await ShowAsync(snapshot);
 
         await _page.Idle.ClickAsync();
 
-        await Expect(_view.Page.Locator("#hint")).ToContainTextAsync("has no leader");
+        await Expect(_view.Page.Locator("#hint")).ToContainTextAsync("Run waits");
         Assert.Empty(await _page.LayoutProblemsAsync());
     }
 
@@ -139,53 +140,82 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_fencing_experiment_without_a_late_write_says_so()
+    public async Task Run_is_disabled_and_the_page_explains_what_it_waits_for()
     {
-        var result = _lesson["fence off"]!["results"]!.AsArray()[^1]!;
-        (result["lacksLateWrite"], result["isDisturbed"]) = (true, false);
+        const string Obstacle = "Run waits until n2 has rejoined the Operator-approved cluster.";
+        _lesson["crash"]!["obstacle"] = Obstacle;
         await RecordedLesson.OpenAsync(_view.Page);
-        await ShowAsync(_lesson["fence off"]!);
+        await ShowAsync(_lesson["crash"]!);
 
-        await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["No fence", "No late write"]);
-        await Expect(_view.Page.Locator("#lesson")).ToContainTextAsync("No late write occurred");
+        await Expect(_view.Page.Locator("#run")).ToBeDisabledAsync();
+        await Expect(_view.Page.GetByText(Obstacle)).ToBeVisibleAsync();
     }
 
     [Fact]
-    public async Task Every_experiment_can_be_selected_and_shows_its_question()
+    public async Task Every_experiment_shows_its_question_and_only_the_predictions_that_it_asks_for()
     {
         await RecordedLesson.OpenAsync(_view.Page);
-        await ShowAsync(RecordedLesson.WithThirdCluster(Last));
-        foreach (var fault in FaultCatalog.All.Append(Surprise.Info))
+        var snapshot = RecordedLesson.WithThirdCluster(_lesson["freeze question"]!);
+        foreach (var fault in LessonPath.All)
         {
-            await _page.SelectAsync(fault.Key);
+            snapshot["question"]!["key"] = fault.Key;
+            await ShowAsync(snapshot);
 
             await Expect(_view.Page.Locator("#question")).ToHaveTextAsync(fault.Asks);
+            await Expect(_view.Page.Locator("#answers rect:visible")).ToHaveCountAsync(fault.IsYesOrNo ? 2 : 0);
+            await Expect(_view.Page.Locator(".outcome:visible")).ToHaveCountAsync(fault.IsYesOrNo ? 0 : 3);
             Assert.Empty(await _page.LayoutProblemsAsync());
         }
     }
 
     [Fact]
-    public async Task A_result_shows_its_own_late_writes_and_whether_the_fence_was_on()
+    public async Task Only_the_fencing_experiments_show_late_writes()
     {
-        // Whether a freeze causes a late write depends on timing, so a recording may lack one.
-        foreach (var (name, accepted) in new[] { ("fence off", 1), ("fence on", 0) })
-        {
-            var result = _lesson[name]!["results"]!.AsArray()[^1]!;
-            result["lacksLateWrite"] = false;
-            result["modes"]![0]!["lateWrites"] = new JsonObject { ["accepted"] = accepted, ["rejected"] = 1 - accepted };
-        }
-
         await RecordedLesson.OpenAsync(_view.Page);
         var writes = _page.Automatic.Locator(".writes span");
 
+        await ShowAsync(_lesson["freeze"]!);
+        await Expect(_view.Page.GetByText("late write")).ToHaveCountAsync(0);
+
         await ShowAsync(_lesson["fence off"]!);
         await Expect(writes).ToHaveTextAsync(["0 late writes rejected", "1 done twice"]);
-        await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["No fence"]);
 
         await ShowAsync(_lesson["fence on"]!);
         await Expect(writes).ToHaveTextAsync(["1 late write rejected", "0 done twice"]);
-        await Expect(_view.Page.Locator("#about .badge")).ToHaveCountAsync(0);
-        await Expect(_view.Page.Locator("#results tbody th", new PageLocatorOptions { HasText = "No fence" })).ToHaveCountAsync(1);
+    }
+
+    [Theory]
+    [InlineData("index.html", "columns/approval/approve")]
+    [InlineData("phone.html", "vote")]
+    public async Task The_second_click_on_Approve_is_ignored(string file, string path)
+    {
+        var snapshot = _lesson["crash request"]!;
+        await RecordedLesson.OpenAsync(_view.Page, file);
+        await _view.Page.RouteAsync($"**/{path}", route => route.FulfillAsync(new() { Json = new { done = true } }));
+        await ShowAsync(file == "phone.html" ? snapshot["phone"]! : snapshot);
+
+        await _view.Page.Locator(".approve:visible").DblClickAsync();
+
+        // Requests are reported in order, so a later one shows that no second decision is under way.
+        await _view.Page.RunAndWaitForResponseAsync(() => _view.Page.EvaluateAsync("fetch('faults')"), "**/faults");
+        Assert.Single(_view.Requested, url => url.EndsWith(path, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_phone_fits_every_state_and_shows_the_question_of_the_projector()
+    {
+        await _view.ShowOnAsync(390, 844, ColorScheme.Light);
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+        foreach (var (name, snapshot) in _lesson)
+        {
+            await ShowAsync(snapshot!["phone"]!);
+
+            Assert.Equal((string?)snapshot["question"]!["key"], (string?)snapshot["phone"]!["lesson"]!["key"]);
+            Assert.Empty(await _page.LayoutProblemsAsync());
+            await _view.ScreenshotAsync($"lesson-phone-{name}");
+        }
+
+        _view.AssertClean();
     }
 
     [Fact]
@@ -206,7 +236,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_disturbed_result_is_marked_and_has_no_conclusion()
+    public async Task A_disturbed_result_is_marked()
     {
         var snapshot = _lesson["coordinator"]!;
         snapshot["results"]!.AsArray()[^1]!["isDisturbed"] = true;
@@ -214,28 +244,25 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         await ShowAsync(snapshot);
 
         await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["Disturbed"]);
-        await Expect(_view.Page.Locator("#lesson")).ToContainTextAsync("Run it again");
     }
 
     [Fact]
     public async Task A_tie_is_shown_on_the_projector_and_on_the_phones()
     {
-        const string Tie = "The vote is tied, 1 to 1. The teacher decides.";
+        const string Tie = "The vote is tied, 51 to 51. The teacher decides.";
         await RecordedLesson.OpenAsync(_view.Page);
         await ShowAsync(_lesson["tie"]!);
         await Expect(_page.Request.GetByText(Tie)).ToBeVisibleAsync();
 
-        var column = _lesson["tie"]!["columns"]![1]!.DeepClone();
-        column["own"] = column["votes"]![0]!.DeepClone();
         await using var phone = await chromium.OpenAsync(390, height: 844);
         await RecordedLesson.OpenAsync(phone.Page, "phone.html");
-        await RecordedLesson.ShowAsync(phone.Page, new JsonObject { ["present"] = 2, ["columns"] = new JsonArray(column) });
+        await RecordedLesson.ShowAsync(phone.Page, _lesson["tie"]!["phone"]!);
         await Expect(phone.Page.GetByText(Tie)).ToBeVisibleAsync();
         Assert.Empty(await new ComparisonView(phone).LayoutProblemsAsync());
     }
 
     [Fact]
-    public async Task The_report_asks_for_the_cost_and_then_shows_the_verdict_and_the_whole_plot()
+    public async Task The_report_is_one_screen_that_describes_every_policy_before_one_wins()
     {
         var results = Last["results"].Deserialize<ExperimentResult[]>(JsonSerializerOptions.Web)!;
         ClassResult[] today = [.. results.Select(result => new ClassResult(result, Approve: 2, Reject: 0))];
@@ -243,22 +270,27 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         var verdict = _view.Page.Locator("#pays");
         await Expect(_view.Page.Locator("#ask")).ToBeVisibleAsync();
         Assert.DoesNotMatch("loses le|approval pays off", await _view.Page.Locator("body").InnerTextAsync());
-        await _view.ScreenshotAsync("lesson-report-question", fullPage: false);
+        await Expect(_view.Page.Locator(".policy.delay")).ToContainTextAsync("Waits 15 s for the leader to return");
+        await Expect(_view.Page.Locator(".policy.approval")).ToContainTextAsync("An operator approves after 4 s.");
+        await _view.ScreenshotAsync("lesson-report-question");
 
-        await _page.Button("0 s").ClickAsync();
+        await _view.Page.Locator("#price").FillAsync("1");
         await Expect(verdict).ToHaveTextAsync("Immediate automatic promotion loses least.");
         await _view.Page.Locator("#price").FillAsync("70");
         await Expect(verdict).ToHaveTextAsync("Automatic promotion after 15 s loses least.");
 
-        foreach (var (width, height, scheme) in new[] { (1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark) })
+        foreach (var (width, height, scheme) in Screens)
         {
             await _view.ShowOnAsync(width, height, scheme);
-            await Expect(_view.Page.Locator("#year .marktext")).ToHaveTextAsync("class median: 4 s");
-            await Expect(_view.Page.Locator("#totals")).ToContainTextAsync("of 1 surprise");
-            var plot = (await _view.Page.Locator("#year").BoundingBoxAsync())!;
-            Assert.InRange(plot.Y + plot.Height, 0, height);
-            await _view.ScreenshotAsync($"lesson-report-{width}", fullPage: false);
+            await _view.ScreenshotAsync($"lesson-report-{width}");
+            Assert.Empty(await _page.LayoutProblemsAsync());
         }
+
+        await _view.ShowOnAsync(1280, 800, ColorScheme.Light);
+        await _view.Page.Locator("summary").ClickAsync();
+        await Expect(_view.Page.Locator("#today")).ToBeVisibleAsync();
+        await Expect(_view.Page.Locator("#year .marktext")).ToHaveTextAsync("class median: 4 s");
+        await _view.ScreenshotAsync("lesson-report-details", fullPage: false);
     }
 
     [Fact]

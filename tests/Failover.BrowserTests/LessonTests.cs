@@ -1,12 +1,13 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Comparison.Faults;
 using Failover.BrowserTests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Lessons in real time, with two clusters and up to three phones.</summary>
+/// <summary>Lessons in real time, with two clusters and two phones in browsers.</summary>
 [Collection<ComparisonProgram>]
 public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison) : IAsyncLifetime
 {
@@ -19,6 +20,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
     private readonly List<string> _problems = [];
     private WatchedPage _projector = null!;
     private ComparisonView _page = null!;
+    private SimulatedPhones _class = null!;
 
     private ILocator HasLeader => _page.Approval.Locator(".leader:not(.nobody)");
 
@@ -28,6 +30,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         var address = await comparison.AddressAsync();
         _projector = await chromium.OpenAsync(1280, height: 800);
         _page = new ComparisonView(_projector);
+        _class = new SimulatedPhones(comparison.Phones.Address);
         await _page.OpenIdleAsync(address);
         for (var i = 0; i < Phones; i++)
         {
@@ -43,96 +46,37 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         {
             await view.DisposeAsync();
         }
+
+        if (_class is not null)
+        {
+            await _class.DisposeAsync();
+        }
     }
 
     /// <summary>Also records the snapshots that <see cref="LessonPageTests"/> replays: see <see cref="RecordedLesson"/>.</summary>
     [MoreFact]
-    public async Task In_a_lesson_of_twelve_experiments_no_text_overlaps_or_is_cut_off()
+    public async Task Run_and_Next_lead_a_full_room_through_the_lesson()
     {
-        await StartOverAsync();
-        await InspectAsync("ready");
-        foreach (var (phone, index) in _phones.Select((phone, index) => (phone.Page, index)))
-        {
-            await phone.Locator("[name=automatic]").Nth(1 + index).ClickAsync();
-            await phone.Locator("[name=approval]").Last.ClickAsync();
-        }
+        await _class.JoinAsync(comparison.Phones.Code, count: 100);
+        await PlayPathAsync();
 
-        await Expect(_page.Approval.Locator(".guesses b").Last).ToHaveTextAsync($"{Phones}");
-        await InspectAsync("predictions");
-
-        // The operator needs a few seconds to react, as in a classroom.
-        await _page.StartAsync();
-        await Expect(_page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^([5-9]\.\d|\d\d+) s$"));
-        await InspectAsync("crash request");
-        await _page.ApproveUntilAsync(HasLeader);
-        await FinishAsync("crash", waitsForAftermath: true);
-
-        await _page.RunAsync("hang-leader", 60);
-        await Expect(_page.Automatic.Locator(".countdown:visible")).ToContainTextAsync(new Regex(@"^[01]\."));
-        await InspectAsync("countdown");
-        await TieAsync();
-        await _page.ApproveUntilAsync(HasLeader);
-        await _page.EndFaultAsync();
-        await FinishAsync("freeze");
-
-        // A tie needs an even number of phones, so the third joins late.
-        await JoinAsync();
-        await _page.SelectAsync("cut-leader");
-        foreach (var (index, phone) in _phones.Index())
-        {
-            await Expect(phone.Page.Locator("#prediction h2")).ToHaveTextAsync("Will there be two leaders?");
-            await phone.Page.Locator("[name=answer]").Nth(Math.Min(index, 1)).ClickAsync();
-        }
-
-        await Expect(_page.Page.Locator("#lesson")).ToContainTextAsync("So far: 1 yes, 2 no.");
-        await InspectAsync("answers");
-        await _page.RunAsync("cut-leader", 5);
-        await FinishAsync("partition");
-        await Expect(_page.Page.Locator("#about")).ToContainTextAsync("2 of 3 predicted it");
-        await Expect(_phones[2].Page.Locator("#total")).ToHaveTextAsync("Your total: 1 of 1 prediction right");
-        await _phones[0].ScreenshotAsync("lesson-phone-score");
-        await _page.RunAsync("flap-leader");
-        await FinishAsync("flapping");
-        await _page.RunAsync("hang-coordinator");
-        await FinishAsync("coordinator", waitsForAftermath: true);
         await _page.RunAsync("kill-coordinator");
-        await FinishAsync("coordinator crash", waitsForAftermath: true);
+        await FinishAsync("coordinator crash");
         await _page.RunAsync("lose-majority");
-        await FinishAsync("majority", waitsForAftermath: true);
+        await _page.SettleAsync();
+        await InspectAsync("majority");
 
-        await _page.RunAsync("stop-leader");
-        await ComparisonView.WhichAsync(_page.Request, _page.Idle);
-        await InspectAsync("shutdown request");
-        await _page.ApproveUntilAsync(HasLeader);
-        await _page.EndFaultAsync();
-        await FinishAsync("shutdown", waitsForAftermath: true);
-
-        await _page.RunAsync("surprise", 60);
-        await Expect(_page.Request).ToBeVisibleAsync();
-        await InspectAsync("surprise request");
-        await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
-        await _page.EndFaultAsync();
-        await FinishAsync("surprise", waitsForAftermath: true);
-
-        foreach (var hasFence in new[] { false, true })
-        {
-            await SetFenceAsync(hasFence);
-            await _page.RunAsync("hang-leader", 5);
-            await FinishAsync(hasFence ? "fence on" : "fence off", waitsForAftermath: true);
-        }
-
-        await _page.RunAsync("hang-writing", 5);
-        await FinishAsync("locked");
-
-        foreach (var tab in new[] { "Results", "Event log", "QR code" })
-        {
-            await _page.Button(tab).ClickAsync();
-            _problems.AddRange(await _page.LayoutProblemsAsync());
-        }
-
-        Assert.Equal("6–12 of 12", await _page.Page.Locator("#range").TextContentAsync());
         Assert.Empty(_problems);
-        _projector.AssertClean();
+        _projector.AssertNoFault();
+    }
+
+    /// <summary>The control for the CPU usage that the test with a full room prints.</summary>
+    [MoreFact]
+    public async Task Run_and_Next_lead_two_phones_through_the_lesson()
+    {
+        await PlayPathAsync();
+
+        Assert.Empty(_problems);
     }
 
     [MoreFact]
@@ -196,23 +140,143 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
         // The result shows the actual duration.
         await Expect(_page.Page.Locator("#about")).ToContainTextAsync(new Regex(@"Surprise: .+, (?!120)\d+\ss"));
-        await _page.Page.GotoAsync($"{await comparison.AddressAsync()}/report");
+        await _page.Page.Locator("#report").ClickAsync();
         await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex($"{verdict}.*2 approve, 0 reject"));
     }
 
-    [MoreFact]
-    public async Task Without_the_fence_the_same_freeze_does_work_twice()
+    private async Task PlayPathAsync()
     {
-        await SetFenceAsync(isOn: false);
-        await FreezeUntilAsync(_page.Automatic.Locator(".writes .bad"));
-        await Expect(_page.Automatic.Locator(".writes .bad")).ToHaveTextAsync(new Regex(@"^\d+ done twice$"));
-        await Expect(_page.Page.Locator("#about")).ToContainTextAsync("No fence");
+        await StartOverAsync();
+        var (began, cpuBefore) = (TimeProvider.System.GetTimestamp(), comparison.ProcessorTime);
+        await InspectAsync("ready");
+        await PlayCrashAsync();
+        await PlayFreezeAsync();
+        await PlayFencingAsync(LessonPath.WithoutFence, "fence off", "done twice");
+        await PlayFencingAsync(LessonPath.WithFence, "fence on", "so it was rejected");
 
-        await SetFenceAsync(isOn: true);
-        await FreezeUntilAsync(_page.Automatic.Locator(".writes .good"));
-        await Expect(_page.Automatic.Locator(".writes")).ToHaveTextAsync(new Regex(@"late writes? rejected\s*0 done twice$"));
-        await Expect(_page.Page.Locator("#about")).Not.ToContainTextAsync("No fence");
+        await NextAsync(FaultCatalog.Of(FaultKind.CutLeader), "partition");
+        await _page.StartAsync();
+        await VoteUntilAsync(_ => "approve", _page.Next);
+        await FinishAsync("partition");
+
+        await NextAsync(FaultCatalog.Of(FaultKind.HangCoordinator), "coordinator");
+        await _page.StartAsync();
+        await FinishAsync("coordinator");
+
+        await PlaySurpriseAsync();
+        var (cpu, elapsed) = (comparison.ProcessorTime - cpuBefore, TimeProvider.System.GetElapsedTime(began));
+        var last = await comparison.SnapshotAsync();
+        var results = last["results"]!.AsArray();
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{Phones + _class.Count} phones: {cpu.TotalSeconds:F1} s of CPU time in {elapsed.TotalSeconds:F0} s, " +
+            $"{cpu / elapsed:F3} cores; {results.Count(result => (bool)result!["isDisturbed"]!)} of {results.Count} experiments " +
+            $"disturbed; {last["unasked"]} leaders lost without a fault");
+
+        await _page.Next.ClickAsync();
+        await Expect(_page.Page.Locator("#totals")).ToContainTextAsync("The class today");
+        await _projector.ScreenshotAsync("path-report");
+        await _projector.Role(AriaRole.Link, "Back to the experiments").ClickAsync();
+        await Expect(_page.Next).ToHaveTextAsync("Next: Report →");
     }
+
+    private async Task PlayCrashAsync()
+    {
+        await PredictAsync(LessonPath.Steps[0], "crash");
+        await _page.StartAsync();
+
+        // The operator needs a few seconds to react, as in a classroom.
+        await Expect(_page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^([2-9]\.\d|\d\d+) s$"));
+        await InspectAsync("crash request");
+        await VoteUntilAsync(_ => "approve", _page.Next);
+        await InspectAsync("crash rejoining");
+        await FinishAsync("crash");
+    }
+
+    /// <summary>The class is tied, so the teacher decides, with a double click.</summary>
+    private async Task PlayFreezeAsync()
+    {
+        await NextAsync(FaultCatalog.Of(FaultKind.HangLeader), "freeze");
+        await _page.SelectDurationAsync(60);
+        await _page.StartAsync();
+        await Expect(_page.Automatic.Locator(".countdown:visible").Or(_page.Request).First).ToBeVisibleAsync();
+        await InspectAsync("countdown");
+        await VoteUntilAsync(index => index % 2 == 0 ? "approve" : "reject", _page.Request.GetByText("The vote is tied"));
+        await InspectAsync("tie");
+        await _page.Request.Locator(".approve").DblClickAsync();
+        await _page.ApproveUntilAsync(HasLeader);
+        await _page.EndFaultAsync();
+        await FinishAsync("freeze");
+    }
+
+    /// <summary>Repeats the freeze, because on a busy machine the successor can be late, or no write may be pending.</summary>
+    private async Task PlayFencingAsync(FaultInfo step, string name, string conclusion)
+    {
+        await NextAsync(step, name);
+        for (var tries = 1; ; tries++)
+        {
+            await _page.StartAsync();
+            await VoteUntilAsync(_ => "wait", _page.Next.Or(_page.Page.Locator("main:has(#run[aria-pressed=false]) .request")).First);
+            await FinishAsync(name);
+            if (await _phones[0].Page.Locator("#prediction").GetByText(conclusion).IsVisibleAsync())
+            {
+                return;
+            }
+
+            Assert.True(tries < MaxFreezes, "No freeze caused a late write.");
+            await _page.SelectAsync(step.Key);
+        }
+    }
+
+    private async Task PlaySurpriseAsync()
+    {
+        await NextAsync(Surprise.Info, "surprise");
+        await _page.StartAsync();
+        await Expect(_page.Request).ToBeVisibleAsync();
+        await InspectAsync("surprise request");
+        await VoteUntilAsync(_ => "approve", HasLeader);
+        await _page.EndFaultAsync();
+        await FinishAsync("surprise");
+    }
+
+    /// <summary>Clicks Next and reloads the page, which must then show the step.</summary>
+    private async Task NextAsync(FaultInfo step, string name)
+    {
+        await _page.Next.ClickAsync();
+        await Expect(_page.Page.Locator("#question")).ToHaveTextAsync(step.Asks);
+        await _page.Page.ReloadAsync();
+        await PredictAsync(step, name);
+    }
+
+    private async Task PredictAsync(FaultInfo step, string name)
+    {
+        await Expect(_page.Page.Locator("#question")).ToHaveTextAsync(step.Asks);
+        foreach (var (index, phone) in _phones.Index())
+        {
+            await Expect(phone.Page.Locator("#prediction h2")).ToHaveTextAsync(step.Asks);
+            await ComparisonView.ClickIfPresentAsync(phone.Page.Locator($".guess button:nth-last-child({index + 1})"));
+        }
+
+        await _class.PredictAsync(step.Key);
+        var counts = step.IsYesOrNo ? _page.Page.Locator("#answers b") : _page.Approval.Locator(".guesses b");
+        await Eventually.TrueAsync(
+            "the projector shows all predictions",
+            async () => (await counts.AllTextContentsAsync()).Sum(int.Parse) == Phones + _class.Count);
+        await InspectAsync($"{name} question");
+    }
+
+    /// <summary>Lets all phones vote until an element is visible. A new revision of the request needs new votes.</summary>
+    private Task VoteUntilAsync(Func<int, string> choose, ILocator done) => Eventually.TrueAsync("the votes have an effect", async () =>
+    {
+        await _class.VoteAsync(choose);
+        foreach (var (index, phone) in _phones.Index())
+        {
+            await ComparisonView.ClickIfPresentAsync(
+                phone.Page.Locator($"section:not([hidden]) .buttons:not([hidden]) .{choose(index)}:not([aria-pressed=true])"));
+        }
+
+        await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, TestContext.Current.CancellationToken);
+        return await done.IsVisibleAsync();
+    });
 
     private async Task JoinAsync()
     {
@@ -222,41 +286,24 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         _phones.Add(phone);
     }
 
-    /// <summary>Checks the layout, and records the current snapshot.</summary>
+    /// <summary>Checks the layout, and records what the projector and a phone receive.</summary>
     private async Task InspectAsync(string name)
     {
-        _problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
-        _snapshots[name] = await comparison.SnapshotAsync();
+        var phone = await _phones[0].Page.EvaluateAsync<string>("() => sessionStorage.getItem('phone')");
+        var states = await Task.WhenAll(comparison.SnapshotAsync(), comparison.PhoneStateAsync(phone));
+        (states[0]["phone"], _snapshots[name]) = (states[1], states[0]);
         RecordedLesson.Save(_snapshots);
+        _problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
+        await _projector.ScreenshotAsync($"path-{_snapshots.Count:00}-{name}");
+        await _phones[0].ScreenshotAsync($"path-{_snapshots.Count:00}-{name}-phone");
     }
 
-    /// <summary>Waits for the result, and optionally until a restarted member has rejoined and a late write has arrived.</summary>
-    private async Task FinishAsync(string name, bool waitsForAftermath = false)
+    /// <summary>Waits for the conclusion, and until the next experiment can start.</summary>
+    private async Task FinishAsync(string name)
     {
         await _page.SettleAsync();
-        var seconds = waitsForAftermath ? 5.9 : 0.7;
-        while ((await comparison.SnapshotAsync())["window"] is { } window
-            && (double)window["elapsed"]! < (double)window["faultUntil"]! + seconds)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-
+        await Expect(_page.Next).ToBeVisibleAsync();
         await InspectAsync(name);
-    }
-
-    private async Task TieAsync()
-    {
-        const string Tie = "The vote is tied, 1 to 1. The teacher decides.";
-        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", _page.Request.GetByText("1 approve"));
-        await ComparisonView.VoteUntilAsync([_phones[1]], "reject", _page.Request.GetByText(Tie));
-        await Expect(_phones[0].Page.GetByText(Tie)).ToBeVisibleAsync();
-        await InspectAsync("tie");
-    }
-
-    private async Task SetFenceAsync(bool isOn)
-    {
-        await _page.Page.Locator("#fence").SetCheckedAsync(isOn);
-        await Expect(_page.Page.Locator("#state", new PageLocatorOptions { HasText = "No fence" })).ToHaveCountAsync(isOn ? 0 : 1);
     }
 
     private async Task StartOverAsync()
@@ -264,18 +311,6 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.Button("Start over").ClickAsync();
         await Expect(_page.Page.Locator("#hint")).ToContainTextAsync("were reset");
         await Expect(_page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
-    }
-
-    /// <summary>Repeats the freeze, because on a busy machine the successor can be late, or no write may be pending.</summary>
-    private async Task FreezeUntilAsync(ILocator seen)
-    {
-        for (var tries = 0; await seen.CountAsync() == 0; tries++)
-        {
-            Assert.True(tries < MaxFreezes, "No freeze caused a late write.");
-            await _page.RunAsync("hang-leader", 5);
-            await _page.SettleAsync();
-            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
     }
 
     /// <summary>Stops the leader, and lets the phones reject each candidate, including the old leader after its restart.</summary>

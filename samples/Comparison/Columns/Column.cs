@@ -17,15 +17,16 @@ internal sealed class Column : IAsyncDisposable
     private const int Members = 3;
 
     /// <summary>
-    /// Longer timeouts than the defaults, for up to nine processes and a browser on one small machine. All columns use the same values.
+    /// Longer timeouts than the defaults, for up to nine processes and a browser on one small machine. The range of the election timeout is
+    /// about as wide as the lease allows, so that two members rarely campaign at once.
     /// </summary>
     private static readonly string[] Timings =
     [
         $"--Failover:LeaseDuration={TimeSpan.FromSeconds(LeaseSeconds)}",
-        "--Failover:ElectionTimeoutLower=00:00:00.400",
-        "--Failover:ElectionTimeoutUpper=00:00:00.500",
-        "--Failover:RequestTimeout=00:00:00.130",
-        "--Failover:ConnectTimeout=00:00:00.130",
+        "--Failover:ElectionTimeoutLower=00:00:00.300",
+        "--Failover:ElectionTimeoutUpper=00:00:00.570",
+        "--Failover:RequestTimeout=00:00:00.100",
+        "--Failover:ConnectTimeout=00:00:00.100",
     ];
 
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
@@ -43,7 +44,6 @@ internal sealed class Column : IAsyncDisposable
     private Task _watching = Task.CompletedTask;
     private LeaderSpan? _lastLogged;
     private long _doneBefore;
-    private LateWrites _lateWritesBefore;
 
     public Column(PromotionMode mode, Workload workload)
     {
@@ -84,10 +84,7 @@ internal sealed class Column : IAsyncDisposable
     public long Done => (Counted?.Counts.Done ?? 0) - _doneBefore;
 
     /// <summary>The late writes since the cluster started, as of the last sample.</summary>
-    public LateWrites TotalLateWrites { get; set; }
-
-    /// <summary>The late writes since the counters started.</summary>
-    public LateWrites LateWrites => TotalLateWrites.Since(_lateWritesBefore);
+    public LateWrites LateWrites { get; set; }
 
     /// <summary>Measures how overloaded the machine is.</summary>
     public TimerDelay TimerDelay { get; } = new(WatchInterval);
@@ -152,7 +149,6 @@ internal sealed class Column : IAsyncDisposable
         CountedFrom = BootClock.NowNanoseconds;
         Work.Forget(CountedFrom);
         _doneBefore += Done;
-        _lateWritesBefore = TotalLateWrites;
         Log.Add("Measurement started");
     }
 
@@ -166,7 +162,6 @@ internal sealed class Column : IAsyncDisposable
         }
 
         Log.Clear();
-        State.ForgetLastRequest();
         StartCounters();
     }
 
@@ -323,7 +318,7 @@ internal sealed class Column : IAsyncDisposable
             var counts = await Cluster.Store.CountAsync(cancellationToken);
             Counted = new WorkCount(counts, acknowledged);
             await _fence.CountAsync(cancellationToken);
-            TotalLateWrites = new LateWrites(_fence.RecordedByReplaced, counts.RefusedWrites);
+            LateWrites = new LateWrites(_fence.RecordedByReplaced, counts.RefusedWrites);
             Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Generated ?? 0, counts.Done));
         }
         catch (System.Data.Common.DbException)

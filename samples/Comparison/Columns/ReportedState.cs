@@ -25,6 +25,9 @@ internal sealed class ReportedState(int members, EventLog log)
     /// <summary>Describes why the cluster is not healthy, or is empty if it is.</summary>
     public string Problem { get; private set; } = "the members are starting";
 
+    /// <summary>The members that respond and have a session.</summary>
+    public IReadOnlyList<string> Joined { get; private set; } = [];
+
     public bool IsHealthy => _healthy is not null;
 
     /// <summary>How long the cluster has been healthy and unchanged, or zero if it is not healthy.</summary>
@@ -53,6 +56,11 @@ internal sealed class ReportedState(int members, EventLog log)
     {
         var state = HealthyState.Of(responses, members);
         Problem = HealthyState.DescribeProblem(responses, members);
+        Joined =
+        [
+            .. responses.Where(response => Property(response, "hasSession")?.GetBoolean() == true)
+                .Select(response => response.GetProperty("member").GetString()!),
+        ];
         if (state != _healthy?.State)
         {
             _healthy = state is null ? null : new Healthy(state, now);
@@ -81,8 +89,6 @@ internal sealed class ReportedState(int members, EventLog log)
     }
 
     public bool HadRequest(long from, long until) => _requestTimes.Any(at => at >= from && at < until);
-
-    public void ForgetLastRequest() => LastRequest = null;
 
     private static OpenRequest ToRequest(JsonElement body, OpenRequest? before, long now)
     {

@@ -17,11 +17,8 @@ internal sealed record Experiment(int Number, FaultInfo Fault, double Seconds, I
     /// <summary>Whether the class has to find out which fault it was.</summary>
     public bool IsSurprise { get; init; }
 
-    /// <summary>The phones' predictions, or null.</summary>
-    public Question? Question { get; init; }
-
-    /// <summary>Whether the fence was on for the whole duration of the fault.</summary>
-    public bool HasFence { get; init; } = true;
+    /// <summary>The experiment as the class knew it at the start.</summary>
+    public FaultInfo Announced => IsSurprise ? Surprise.Info : Fault;
 
     /// <summary>The end of the fault, or null while it is active.</summary>
     public long? Ended { get; init; }

@@ -30,7 +30,7 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     /// <summary>How many of those replaced a leader that returned soon afterwards.</summary>
     public int FalsePromotions { get; init; }
 
-    /// <summary>The writes from replaced leaders during this experiment.</summary>
+    /// <summary>The writes from replaced leaders during this experiment, if it is about the fence.</summary>
     public LateWrites LateWrites { get; init; }
 
     /// <summary>Whether the cluster was without a leader for longer than the fault explains.</summary>
@@ -38,9 +38,6 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
 
     /// <summary>The verdict on a surprise that has been decided, or null.</summary>
     public Verdict? Verdict { get; init; }
-
-    /// <summary>The score of the phones' predictions, or null if there are none or the result can still change.</summary>
-    public Guesses? Guesses { get; init; }
 
     /// <summary>Returns only the prediction, because any measurement would reveal a surprise.</summary>
     public static ExperimentFigures Hidden(Experiment experiment, string mode) =>
@@ -59,13 +56,10 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
             Waited = IsBusy(experiment, column) ? null : CountWaited(column.Work.Since(experiment.Began), experiment.Next),
             Replacements = replacements,
             FalsePromotions = own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)),
-            LateWrites = lateWrites,
+            LateWrites = experiment.Fault.IsAboutFence ? lateWrites : default,
             IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds),
             Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant
                 ? Verdict.Of(experiment.Fault.Kind, Array.Find(own, vacancy => vacancy.ByAnother) ?? own[0], now)
-                : null,
-            Guesses = experiment is { Ended: not null, Question: { } question } && !isVacant
-                ? Guesses.Of(question.For(column.Mode.Key), seconds)
                 : null,
         };
     }

@@ -7,9 +7,6 @@ namespace Comparison.Experiments;
 /// <summary>The experiments since the last reset, with their results. All times are in nanoseconds. Thread-safe.</summary>
 internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 {
-    /// <summary>How long a resumed leader may need to send its pending write.</summary>
-    private const long LateWriteTime = 1_500_000_000;
-
     private readonly Lock _lock = new();
     private readonly List<Experiment> _experiments = [];
 
@@ -18,8 +15,6 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 
     /// <summary>Results that can no longer change, by number.</summary>
     private readonly Dictionary<int, ExperimentResult> _final = [];
-
-    private bool _hasFence = true;
 
     public IReadOnlyList<Experiment> All
     {
@@ -32,16 +27,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>Returns the surprise on which the class has yet to decide, or null.</summary>
-    public Experiment? FindSecret(long now) => All is [.., var last] && IsSecret(last, now) ? last : null;
-
-    public void Begin(
-        FaultInfo fault,
-        bool isSurprise,
-        double seconds,
-        IReadOnlyDictionary<string, double> predictions,
-        long now,
-        Question? question = null)
+    public void Begin(FaultInfo fault, bool isSurprise, double seconds, IReadOnlyDictionary<string, double> predictions, long now)
     {
         lock (_lock)
         {
@@ -50,12 +36,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
                 _experiments[^1] = last with { Next = now };
             }
 
-            _experiments.Add(new Experiment(_experiments.Count + 1, fault, seconds, predictions, now)
-            {
-                IsSurprise = isSurprise,
-                HasFence = _hasFence,
-                Question = question,
-            });
+            _experiments.Add(new Experiment(_experiments.Count + 1, fault, seconds, predictions, now) { IsSurprise = isSurprise });
             _lateWritesAtStart.Add(CountLateWrites());
         }
     }
@@ -78,19 +59,6 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         {
             var last = _experiments[^1];
             _experiments[^1] = last with { Ended = now, Seconds = isEarly ? Math.Ceiling((now - last.Began) / 1e9) : last.Seconds };
-        }
-    }
-
-    /// <summary>Records that the fence was switched. Experiments whose fault has ended are not affected.</summary>
-    public void SetFence(bool isOn)
-    {
-        lock (_lock)
-        {
-            _hasFence = isOn;
-            if (!isOn && _experiments is [.., { Ended: null } active])
-            {
-                _experiments[^1] = active with { HasFence = false };
-            }
         }
     }
 
@@ -154,12 +122,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             : experiment.Ended is null;
     }
 
-    /// <summary>The fencing experiment is a freeze without the fence, followed by freezes with it.</summary>
-    private bool ShowsFence(Experiment experiment) => _experiments[..experiment.Number].AsEnumerable().Reverse()
-        .TakeWhile(run => run is { Fault.Kind: FaultKind.HangLeader, IsSurprise: false })
-        .Any(run => !run.HasFence);
-
-    private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.TotalLateWrites)];
+    private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.LateWrites)];
 
     private ExperimentResult Result(Experiment experiment, long now)
     {
@@ -169,23 +132,20 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
 
         var (number, fault) = (experiment.Number, experiment.Fault);
-        var seconds = fault.HasChoice || experiment.IsSurprise ? experiment.Seconds : (double?)null;
         if (IsSecret(experiment, now))
         {
             ExperimentFigures[] hidden = [.. columns.Select(column => ExperimentFigures.Hidden(experiment, column.Mode.Key))];
-            var (_, key, title, _) = Surprise.Info;
-            return new ExperimentResult(number, key, title, IsSurprise: true, seconds, experiment.HasFence, hidden) { IsSecret = true };
+            return new ExperimentResult(number, Surprise.Info.Key, Surprise.Info.Title, IsSurprise: true, hidden) { IsSecret = true };
         }
 
         var (before, after) = (_lateWritesAtStart[number - 1], _lateWritesAtStart.ElementAtOrDefault(number) ?? CountLateWrites());
         ExperimentFigures[] figures =
             [.. columns.Select((column, index) => ExperimentFigures.Of(experiment, column, after[index].Since(before[index]), now))];
-        var result = new ExperimentResult(number, fault.Key, fault.Title, experiment.IsSurprise, seconds, experiment.HasFence, figures)
+        var title = fault.TitleWith(fault.HasChoice || experiment.IsSurprise ? experiment.Seconds : null);
+        var prefix = experiment.IsSurprise ? $"{Surprise.Info.Title}: " : "";
+        var result = new ExperimentResult(number, fault.Key, prefix + title, experiment.IsSurprise, figures)
         {
-            LacksLateWrite =
-                ShowsFence(experiment) && now - experiment.Ended > LateWriteTime && figures.All(mode => mode.LateWrites == default),
-            Conclusion = Conclusion.Of(experiment, columns, figures),
-            Question = experiment.Question,
+            Conclusion = Conclusion.Of(experiment, columns, figures, now),
         };
 
         // A promotion can still turn out to be false after the next experiment has started.

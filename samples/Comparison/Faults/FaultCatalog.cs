@@ -1,6 +1,6 @@
 namespace Comparison.Faults;
 
-/// <summary>The descriptions of the faults. The lesson's faults come first, in lesson order.</summary>
+/// <summary>The descriptions of the faults, one for each kind.</summary>
 internal static class FaultCatalog
 {
     public static IReadOnlyList<FaultInfo> All { get; } =
@@ -36,7 +36,6 @@ internal static class FaultCatalog
         },
         new(FaultKind.FlapLeader, "flap-leader", "Cause flapping", 18)
         {
-            Label = "Flapping",
             Asks = "Will the automatic cluster fail over every time?",
             Setup = "An unstable network partitions the current leader for 4 s, three times in a row.",
             Watch = "Automatic promotion fails over every time, unless a limit stops it. With approval, the leader stays the same if " +
@@ -45,7 +44,6 @@ internal static class FaultCatalog
         new(FaultKind.HangCoordinator, "hang-coordinator", "Freeze the coordinator", 6)
         {
             Label = "Coordinator",
-            Variant = "Freeze",
             IsAboutRaft = true,
             Asks = "Does losing the coordinator interrupt the work?",
             Setup = "The coordinator is the member that monitors the others and promotes leaders. Its process is suspended for 6 s.",
@@ -54,8 +52,6 @@ internal static class FaultCatalog
         },
         new(FaultKind.KillCoordinator, "kill-coordinator", "Kill the coordinator", 6)
         {
-            Label = "Coordinator",
-            Variant = "Kill",
             IsAboutRaft = true,
             Asks = "Must an election wait for a timeout?",
             Setup = "The coordinator's process is killed for 6 s. Unlike a frozen process, it refuses connections.",
@@ -64,14 +60,12 @@ internal static class FaultCatalog
         },
         new(FaultKind.LoseMajority, "lose-majority", "Lose the majority", 8)
         {
-            Label = "Majority",
             Asks = "Can a healthy leader work on its own?",
             Setup = "Both other members are killed. One restarts after 8 s, and the other when the work has resumed.",
             Watch = "One of three members is no majority, so nobody can renew the lease or promote a leader, not even an operator.",
         },
         new(FaultKind.StopLeader, "stop-leader", "Stop the leader gracefully", 6)
         {
-            Label = "Shutdown",
             Asks = "Does a graceful shutdown need approval?",
             Setup = "The leader is asked to stop, as in a deployment, and restarts 6 s after it has exited.",
             Watch = "The leader finishes its work and releases the leadership. The automatic cluster loses almost no time. The other " +

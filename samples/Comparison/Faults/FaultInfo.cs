@@ -9,7 +9,7 @@ namespace Comparison.Faults;
 /// <param name="Seconds">The default duration.</param>
 internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, double Seconds)
 {
-    /// <summary>The label of its button, or null if the experiment is not part of the lesson and is listed under "More".</summary>
+    /// <summary>The label of its button, or null if the experiment is not a step of the lesson and is listed under "More".</summary>
     public string? Label { get; init; }
 
     /// <summary>Distinguishes experiments that share a label, or is null.</summary>
@@ -17,6 +17,12 @@ internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, doubl
 
     /// <summary>Whether it targets the coordinator. The lanes then plot the coordinators instead of the lease.</summary>
     public bool IsAboutRaft { get; init; }
+
+    /// <summary>Whether it is about the fence. Only then does the result show the late writes.</summary>
+    public bool IsAboutFence { get; init; }
+
+    /// <summary>Whether the database rejects writes with a stale term during this experiment.</summary>
+    public bool HasFence { get; init; } = true;
 
     /// <summary>The question for the class. It must fit on one line of the projector.</summary>
     public required string Asks { get; init; }
@@ -38,6 +44,9 @@ internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, doubl
 
     /// <summary>Whether it is one of the experiments of the lesson.</summary>
     public bool IsInLesson => Label is not null;
+
+    /// <summary>Returns the title with a duration, unless that is null.</summary>
+    public string TitleWith(double? seconds) => seconds is null ? Title : FormattableString.Invariant($"{Title}, {seconds}\u00a0s");
 
     /// <summary>
     /// Whether a cluster was without a leader for longer than this fault explains. The other modes can wait for an operator for any

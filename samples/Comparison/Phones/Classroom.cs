@@ -147,15 +147,6 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Returns the votes on a ballot so far.</summary>
-    public IReadOnlyList<Vote> Votes(Ballot ballot)
-    {
-        lock (_lock)
-        {
-            return _votes.TryGetValue(ballot, out var votes) ? [.. votes.Values.OrderBy(vote => vote.At)] : [];
-        }
-    }
-
     /// <summary>Returns a phone's vote on a ballot, or null.</summary>
     public Vote? Own(Ballot ballot, string phone)
     {

@@ -3,7 +3,6 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Comparison.Columns;
 using Comparison.Serving;
-using TaskDispatch.Records;
 
 namespace Comparison.Phones;
 
@@ -15,7 +14,7 @@ internal static class PhoneServer
 {
     private const int MaxBodyBytes = 1_024;
 
-    public static WebApplication Build(Stage stage, Classroom classroom, int port)
+    public static WebApplication Build(Stage stage, StateFeed feed, Classroom classroom, int port)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -36,11 +35,11 @@ internal static class PhoneServer
             return phone is null ? Results.Problem(error, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
         });
         app.MapPost("/vote", async (VoteRequest call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
-        app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(Predictions.Submit(stage, classroom, call)));
+        app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(Predict(stage, classroom, call)));
         app.MapGet("/events", async (HttpContext context, string phone) =>
         {
             var stopping = app.Lifetime.ApplicationStopping;
-            await StreamAsync(context, stage, classroom, phone, stopping);
+            await StreamAsync(context, feed, classroom, phone, stopping);
             if (!stopping.IsCancellationRequested)
             {
                 // Without the phone that has left, the votes already cast can be a majority.
@@ -70,6 +69,24 @@ internal static class PhoneServer
             .SelectMany(network => network.UnicastAddresses)
             .FirstOrDefault(address => address.Address.AddressFamily == AddressFamily.InterNetwork);
         return own is null ? null : $"http://{own.Address}:{port}";
+    }
+
+    private static int Predict(Stage stage, Classroom classroom, GuessRequest call)
+    {
+        if (call.Phone is not { } phone || !classroom.HasJoined(phone))
+        {
+            return StatusCodes.Status403Forbidden;
+        }
+
+        return call switch
+        {
+            { IsYes: { } isYes } => StatusOf(stage.TryAnswer(call.Key, phone, isYes)),
+            { Mode: { } mode, Guess: { } guess } when Enum.IsDefined(guess) && stage.Columns.Any(column => column.Mode.Key == mode) =>
+                StatusOf(stage.TryPredict(call.Key, phone, mode, guess)),
+            _ => StatusCodes.Status400BadRequest,
+        };
+
+        static int StatusOf(bool isRecorded) => isRecorded ? StatusCodes.Status204NoContent : StatusCodes.Status409Conflict;
     }
 
     private static async Task<int> VoteAsync(Stage stage, Classroom classroom, VoteRequest call)
@@ -111,7 +128,8 @@ internal static class PhoneServer
         }
     }
 
-    private static async Task StreamAsync(HttpContext context, Stage stage, Classroom classroom, string phone, CancellationToken stopping)
+    private static async Task StreamAsync(
+        HttpContext context, StateFeed feed, Classroom classroom, string phone, CancellationToken stopping)
     {
         using var connection = classroom.Enter(phone);
         if (connection is null)
@@ -121,28 +139,6 @@ internal static class PhoneServer
             return;
         }
 
-        await EventStream.SendAsync(context, () => Describe(stage, classroom, phone), stopping);
+        await feed.SendAsync(context, state => state.Phones!.ToJson(phone), stopping);
     }
-
-    private static object Describe(Stage stage, Classroom classroom, string phone) => new
-    {
-        classroom.Present,
-        Prediction = Predictions.Describe(stage, phone),
-        Total = Predictions.TotalOf(stage, phone),
-        IsSecret = stage.Experiments.FindSecret(BootClock.NowNanoseconds) is not null,
-        Columns = stage.Columns.Select(column =>
-        {
-            var request = column.State.Request;
-            var ballot = request is null ? null : new Ballot(column.Mode.Key, request.Number, request.Revision);
-            return new
-            {
-                Mode = column.Mode.Key,
-                column.Mode.Title,
-                Request = request?.Body,
-                Tally = ballot is null ? null : classroom.Count(ballot),
-                Own = ballot is null ? null : classroom.Own(ballot, phone),
-                Last = request is null ? Outcome.Of(column, classroom, phone) : null,
-            };
-        }),
-    };
 }

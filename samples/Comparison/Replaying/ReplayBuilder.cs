@@ -4,7 +4,8 @@ using static Comparison.Replaying.ReplayFrame;
 namespace Comparison.Replaying;
 
 /// <summary>Turns the events that the members logged into the frames of a replay.</summary>
-internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campaigns, IReadOnlyList<LeaderSpan> leaders, long failedAt)
+internal sealed class ReplayBuilder(
+    RecordedStates states, List<Campaign> campaigns, Campaign won, IReadOnlyList<LeaderSpan> leaders, long failedAt)
 {
     private readonly SortedDictionary<string, Node> _nodes = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Campaign> _current = [];
@@ -41,7 +42,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
                 continue;
             }
 
-            var builder = new ReplayBuilder(new RecordedStates(events, before.RaftTerm), campaigns, leaders, failure.At);
+            var builder = new ReplayBuilder(new RecordedStates(events, before.RaftTerm), campaigns, won, leaders, failure.At);
             builder.Begin(members, history.TakeWhile(step => step.At < failure.At).ToLookup(step => step.Member), before);
 
             // The election is decided when the winner takes office, so a rival's later requests are left out.
@@ -52,7 +53,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
                 builder.Apply(step);
             }
 
-            builder.End(won, heartbeat);
+            builder.End(heartbeat, builder.FindWinReason(shown));
             var hadTimerOrPreVote = shown.Any(step => step.IsPreVote || step["Trigger"] == "Timeout");
             var beganWithCrash = campaigns[0].Began["Trigger"] == "Crashed";
             return new Replay(won.Began.Member, heartbeat.RaftTerm, builder._frames, beganWithCrash, hadTimerOrPreVote);
@@ -88,7 +89,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
                 OnFault(step);
                 break;
             case RaftStep.CoordinatorGone:
-                Update(step.Member, node => node with { Note = $"{step["Coordinator"]} is gone" });
+                Update(step.Member, node => node with { Note = $"{step["Coordinator"]} is gone", SkipsTimer = campaign is null });
                 Add(ReplayText.Gone(step), step);
                 break;
             case RaftStep.CampaignBegan:
@@ -122,7 +123,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
         }
     }
 
-    private void End(Campaign won, MemberEvent heartbeat)
+    private void End(MemberEvent heartbeat, WinReason reason)
     {
         var votes = won.Votes!;
         RaiseTerm(heartbeat.Member, heartbeat.RaftTerm);
@@ -133,7 +134,47 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
         }
 
         Add(ReplayText.Heartbeat(heartbeat), heartbeat, new Message(votes.Candidate, heartbeat.Member, "heartbeat", "First heartbeat"));
-        Add(ReplayText.Why(won, _nodes.Count), heartbeat with { Member = votes.Candidate }, Grants(votes));
+        Add(ReplayText.Why(won, reason, _nodes.Count), heartbeat with { Member = votes.Candidate }, Grants(votes));
+    }
+
+    /// <summary>Finds out what the deciding voter was doing when it voted for the winner.</summary>
+    private WinReason FindWinReason(MemberEvent[] events)
+    {
+        var winner = won.Began.Member;
+        var index = Array.FindIndex(events, step => step is { Step: RaftStep.Voted, IsPreVote: false }
+            && (step.RaftTerm, step["Candidate"], step["Result"]) == (won.WonTerm, winner, "Granted"));
+        if (index < 0)
+        {
+            return WinReason.Unopposed;
+        }
+
+        var vote = events[index];
+        var own = events[..index].LastOrDefault(step =>
+            step.Member == vote.Member && step.Step is RaftStep.CampaignBegan or RaftStep.RoundBegan or RaftStep.RoundEnded);
+        if (own is null || own.RaftTerm != vote.RaftTerm)
+        {
+            return WinReason.Unopposed;
+        }
+
+        return (own.Step, own.IsPreVote) switch
+        {
+            (RaftStep.RoundBegan, false) => BreakTie(winner, vote),
+            (RaftStep.RoundEnded, false) => WinReason.RivalFailed,
+            (RaftStep.RoundEnded, true) when own["Outcome"] != "Won" => WinReason.Unopposed,
+            _ => WinReason.Faster,
+        };
+    }
+
+    /// <summary>Repeats the members' rule. A voter with priority can yield only if the request overtakes its own round.</summary>
+    private WinReason BreakTie(string winner, MemberEvent vote)
+    {
+        var (ahead, behind) = (states.Complete(_nodes[winner], vote).Log, states.Complete(_nodes[vote.Member], vote).Log);
+        if (ahead is not null && behind is not null && ahead != behind)
+        {
+            return WinReason.TieByLog;
+        }
+
+        return string.CompareOrdinal(winner, vote.Member) > 0 ? WinReason.TieByName : WinReason.Faster;
     }
 
     private void OnFault(MemberEvent step)
@@ -150,7 +191,19 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
 
     private void OnCampaign(MemberEvent step, Campaign campaign)
     {
-        _latest = _current[step.Member] = campaign;
+        _current[step.Member] = campaign;
+        if (step["Trigger"] == "Timeout" || step.Number("Attempt") > 1)
+        {
+            Update(step.Member, node => node with { SkipsTimer = false });
+        }
+
+        if (campaign.IsFolded && campaign.Round > won.Round)
+        {
+            // A summary of failed rounds would interrupt the winning one.
+            return;
+        }
+
+        _latest = campaign;
         if (!campaign.IsFolded)
         {
             SetRole(step.Member, "candidate");
@@ -201,6 +254,7 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
         }
 
         _votedFor[(step.Member, step.RaftTerm)] = step["Candidate"];
+        Update(step.Member, node => node with { SkipsTimer = false });
         if (CampaignsAfter(step.Member, step.RaftTerm))
         {
             return;
@@ -274,6 +328,9 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
     private void SetRole(string member, string role, string note = "") =>
         Update(member, node => node with { Role = role, Note = note, PendingTerm = null });
 
+    /// <summary>A candidate stores its Raft term a moment before it takes office. From then on, only its own vote is pending.</summary>
+    private static Node WithoutStoredTerm(Node node) => node.PendingTerm > node.RaftTerm ? node : node with { PendingTerm = null };
+
     private void Add(ReplayFrame frame, MemberEvent step, params Message[] messages)
     {
         var leader = leaders.LastOrDefault(span => span.Began <= step.At);
@@ -283,11 +340,10 @@ internal sealed class ReplayBuilder(RecordedStates states, List<Campaign> campai
             Milliseconds = step.At < failedAt ? null : (step.At - failedAt) / 1e6,
             Round = _latest?.Round ?? 0,
             Actor = step.Member,
-            Nodes = [.. _nodes.Values.Select(node => states.Complete(node, step))],
+            Nodes = [.. _nodes.Values.Select(node => states.Complete(WithoutStoredTerm(node), step))],
             Messages = messages,
             Votes = _latest?.Votes,
             Leader = leader is null || leader.Ended <= step.At ? null : leader.Instance.Member,
-            Term = leader?.Term ?? 0,
         });
     }
 }

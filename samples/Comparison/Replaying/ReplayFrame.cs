@@ -25,8 +25,11 @@ internal sealed record ReplayFrame(string Phase, string Title, string Text)
     /// <summary>The application's leader, or null.</summary>
     public string? Leader { get; init; }
 
-    /// <summary>The application's term, which is unrelated to Raft's.</summary>
-    public long Term { get; init; }
+    /// <summary>Whether the step is about the members' election timers.</summary>
+    public bool ShowsTimers { get; init; }
+
+    /// <summary>Whether the step is about the members' logs.</summary>
+    public bool ShowsLogs { get; init; }
 
     /// <summary>A member.</summary>
     /// <param name="Name">Its name.</param>
@@ -36,11 +39,14 @@ internal sealed record ReplayFrame(string Phase, string Title, string Text)
     /// <param name="Note">Its latest action, such as its vote.</param>
     internal sealed record Node(string Name, string Role, long RaftTerm, string? Fault = null, string Note = "")
     {
-        /// <summary>The Raft term that it is asking votes for, and stores only when it takes office. Null for other members.</summary>
+        /// <summary>The Raft term that it is asking votes for, until it has stored that term. Null for other members.</summary>
         public long? PendingTerm { get; init; }
 
         /// <summary>Its election timer, or null if none is running or recorded.</summary>
         public ElectionTimer? Timer { get; init; }
+
+        /// <summary>Whether it knows that the coordinator is gone, and therefore does not wait for its timer.</summary>
+        public bool SkipsTimer { get; init; }
 
         /// <summary>The last entry of its log, or null if that is not recorded.</summary>
         public LastEntry? Log { get; init; }

@@ -7,7 +7,8 @@ internal static class ReplayText
         "Before",
         $"{elected.Member} is the coordinator",
         "The members elect one coordinator, which Raft calls the leader. It renews the leases, promotes the application’s leader, and " +
-        "sends heartbeats that reset the others’ timers.");
+        "sends heartbeats that reset the others’ timers.")
+    { ShowsTimers = true };
 
     public static ReplayFrame Fault(MemberEvent step, string? was, bool isCoordinator, int healthy)
     {
@@ -21,8 +22,8 @@ internal static class ReplayText
         return step["State"] switch
         {
             "" => new("Repair", $"{member} {(was == "down" ? "is restarted" : "is back")}", "It can vote again once it has reconnected."),
-            "down" => new("Failure", $"{member} is killed", effect),
-            var state => new("Failure", $"{member} is {state}", effect),
+            "down" => new("Failure", $"{member} is killed", effect) { ShowsTimers = true },
+            var state => new("Failure", $"{member} is {state}", effect) { ShowsTimers = true },
         };
     }
 
@@ -32,9 +33,10 @@ internal static class ReplayText
         return new(
             "Detection",
             isCrash ? $"{member} detects the crash of {old}" : $"{member} learns that {old} has stepped down",
-            (isCrash ? $"The connection to {old} closed and a new one was refused, so {member} need not wait for its timer. " : "") +
+            (isCrash ? $"The connection to {old} closed and a new one was refused, so {member} skips its timer. " : "") +
             "To avoid a tie, the members take turns: " +
-            (step.Number("Rank") == 0 ? $"{member} is first." : $"{member} waits {step["DelayMs"]} ms."));
+            (step.Number("Rank") == 0 ? $"{member} is first." : $"{member} waits {step["DelayMs"]} ms."))
+        { ShowsTimers = true };
     }
 
     public static ReplayFrame Campaign(MemberEvent step)
@@ -47,10 +49,11 @@ internal static class ReplayText
                 "Retry", $"{member} tries again", $"There is still no coordinator, so {member} is a candidate again in a new round.");
         }
 
-        return step["Trigger"] == "Timeout"
+        ReplayFrame frame = step["Trigger"] == "Timeout"
             ? new(
                 "Detection", $"The timer of {member} expires", $"No heartbeat has arrived for {step["SilenceMs"]} ms. {member} {Candidate}")
             : new("Detection", $"{member} becomes a candidate", $"{member} knows of no coordinator, and it is its turn. It {Candidate}");
+        return frame with { ShowsTimers = true };
     }
 
     public static ReplayFrame Repeats(IReadOnlyList<Campaign> folded)
@@ -74,8 +77,8 @@ internal static class ReplayText
     public static ReplayFrame VoteRequest(MemberEvent step, bool skipsPreVote) => new(
         "Vote",
         $"{step.Member} asks for votes in Raft term {step.RaftTerm}{(skipsPreVote ? ", with no pre-vote" : "")}",
-        "Each member has one vote per term. In the Raft paper, a candidate raises its term and votes for itself first; here both stay " +
-        "pending until it takes office.");
+        "Each member has one vote in it. In textbook Raft, a candidate votes for itself first. Here its own vote stays pending until it " +
+        "takes office.");
 
     public static ReplayFrame LateRequest(MemberEvent step, string rival) => new(
         "Vote",
@@ -88,10 +91,10 @@ internal static class ReplayText
         if (step["Result"] == "Granted")
         {
             var log = $"and the log of {candidate} is at least as up to date as its own";
-            var why = isRival ? "gives up its own candidacy" : $"still has its vote for Raft term {step.RaftTerm}";
+            var why = isRival ? "gives up its own candidacy" : "has not voted yet";
             return step.IsPreVote
-                ? new(phase, $"{voter} would vote for {candidate}", $"{voter} has also lost the coordinator, {log}.")
-                : new(phase, $"{voter} votes for {candidate}", $"{voter} {why}, {log}.");
+                ? new(phase, $"{voter} would vote for {candidate}", $"{voter} has also lost the coordinator, {log}.") { ShowsLogs = true }
+                : new(phase, $"{voter} votes for {candidate}", $"{voter} {why}, {log}.") { ShowsLogs = true };
         }
 
         return new(phase, $"{voter} {(step.IsPreVote ? "would" : "does")} not vote for {candidate}", step["Result"] switch
@@ -102,7 +105,8 @@ internal static class ReplayText
             "LogBehind" => $"The log of {voter} has an entry that {candidate} lacks. Electing {candidate} could lose that decision.",
             "StaleTerm" => $"{voter} already knows a later Raft term, so the request is out of date.",
             _ => $"{voter} rejected the request, and logged no reason.",
-        });
+        })
+        { ShowsLogs = step["Result"] == "LogBehind" };
     }
 
     public static ReplayFrame Result(MemberEvent step, ReplayFrame.Count votes, int members)
@@ -128,8 +132,7 @@ internal static class ReplayText
     public static ReplayFrame Elected(MemberEvent step, ReplayFrame.Count votes, int members) => new(
         "New term",
         $"{step.Member} is the coordinator in Raft term {step.RaftTerm}",
-        $"{step.Member} stores the term and its own vote. With {votes.Granted.Count} of {members} votes cast for it, nobody else can win " +
-        "this term. The application’s term is a separate number.");
+        $"{step.Member} casts its own vote. It has {votes.Granted.Count} of {members}, and no member votes twice, so nobody else can win.");
 
     public static ReplayFrame Setback(MemberEvent step) => (step.Step, step["Reason"]) switch
     {
@@ -153,19 +156,23 @@ internal static class ReplayText
         $"{step.Member} receives the first heartbeat",
         $"{step.Member} now follows {step["Coordinator"]} and resets its timer. The election is over, and leases are renewed again.");
 
-    public static ReplayFrame Why(Campaign won, int members)
+    public static ReplayFrame Why(Campaign won, WinReason reason, int members)
     {
-        var votes = won.Votes!;
-        var start = (won.Round, won.Began["Trigger"]) switch
+        const string Textbook = "In textbook Raft, each would have voted for itself: a split vote, and another timeout.";
+        var (winner, voters) = (won.Began.Member, string.Join(" and ", won.Votes!.Granted.Skip(1)));
+        var majority = $"The log of {winner} was up to date, so it got the vote of {voters}. With its own, that is " +
+            $"{won.Votes.Granted.Count} of {members}: a majority.";
+        return new("Result", $"Why {winner} won", reason switch
         {
-            ( > 1, _) => $"It asked in round {won.Round}, and no earlier round ended with a heartbeat.",
-            (_, "Timeout") => "It was the first to campaign when its timer expired.",
-            _ => "Its turn came first, so it asked first.",
-        };
-        return new(
-            "Result",
-            $"Why {votes.Candidate} won",
-            $"{start} Its log was up to date, so {string.Join(" and ", votes.Granted.Skip(1))} voted for it. With its own vote, that is " +
-            $"{votes.Granted.Count} of {members}: a majority.");
+            WinReason.TieByName =>
+                $"{winner} and {voters} asked for votes at once, with equal logs. Failover breaks such a tie by name. {Textbook}",
+            WinReason.TieByLog => $"{winner} and {voters} asked for votes at once, and the better log broke the tie. {Textbook}",
+            WinReason.Faster => $"{voters} was a candidate too, but the request of {winner} reached it first. {majority}",
+            WinReason.RivalFailed => $"{voters} had asked for votes too, but its round failed. {majority}",
+            _ when won.Round > 1 => $"It asked in round {won.Round}, and no earlier round ended with a heartbeat. {majority}",
+            _ when won.Began["Trigger"] == "Timeout" => $"Its timer expired first, so it was the first to campaign. {majority}",
+            _ => $"Its turn came first, so it asked first. {majority}",
+        })
+        { ShowsLogs = true };
     }
 }

@@ -12,8 +12,14 @@ internal static class HtmlReport
     {
         var body = new StringBuilder();
         body.Append("<h1>Automatic or operator-approved?</h1>");
-        body.Append(YearControls.Ask());
-        body.Append("<section id=\"answer\"><div class=\"verdict\" role=\"status\"><p id=\"pays\"></p><p id=\"losses\"></p></div>");
+        body.Append(YearControls.Ask(report));
+        foreach (var warning in report.Warnings)
+        {
+            body.Append("<p class=\"bad\">").Append(Encode(warning)).Append("</p>");
+        }
+
+        // A violated guarantee must not be hidden behind a click.
+        body.Append(report.Violations.Any() ? "<details open>" : "<details>").Append("<summary>Assumptions and measurements</summary>");
         body.Append("<div class=\"choose\"><div>")
             .Append(YearControls.Write(report))
             .Append("</div><div id=\"year\">")
@@ -21,12 +27,7 @@ internal static class HtmlReport
             .Append(YearPlot(report))
             .Append("</div></div>");
         body.Append("<p>").Append(Encode(report.Verdict())).Append("</p>");
-        body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p></section>");
-        foreach (var warning in report.Warnings)
-        {
-            body.Append("<p class=\"bad\">").Append(Encode(warning)).Append("</p>");
-        }
-
+        body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p>");
         body.Append("<h2>Measured in this run</h2>");
         body.Append("<p>The same faults are injected at the same time into clusters of three real processes under the same load.</p>");
         body.Append(Table(ReportTables.Measured(report)));
@@ -55,7 +56,7 @@ internal static class HtmlReport
             .Append(report.Seed)
             .Append(". ")
             .Append(Encode(report.Machine))
-            .Append("</footer>");
+            .Append("</footer></details>");
         return $"""
             <!doctype html><html lang="en"><head><meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1"><title>Automatic or operator-approved?</title>
@@ -157,18 +158,26 @@ internal static class HtmlReport
           --automatic:#2563eb;--approval:#c2410c;--limits:#0f766e;--delay:#7e22ce;--bad:#b91c1c}
         @media(prefers-color-scheme:dark){:root{--ink:#e6e9ef;--soft:#9aa5b5;--line:#333c4a;--paper:#12161d;
           --automatic:#7aa2ff;--approval:#ff9d66;--limits:#4fd1c0;--delay:#d8a6ff;--bad:#ff8f8f}}
-        body{font:1rem/1.5 system-ui,sans-serif;color:var(--ink);background:var(--paper);max-width:70rem;margin:1.5rem auto;padding:0 1rem}
+        body{font:1rem/1.5 system-ui,sans-serif;color:var(--ink);background:var(--paper);max-width:70rem;margin:1.2rem auto;padding:0 1rem;
+          position:relative}
         h1{font-size:1.9rem;line-height:1.2;margin:0 0 1rem}h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
         small{color:var(--soft);font-weight:400;font-size:.8em}
-        .verdict{font-size:1.2rem;border-left:4px solid var(--ink);padding:0 0 0 .8rem;margin:1.2rem 0 .6rem}.verdict p{margin:0}
-        #ask{font-size:1.4rem;min-height:calc(100vh - 14rem);padding-top:2rem}#ask h2{font-size:2.4rem;line-height:1.2}
-        #ask button{font:inherit;font-size:2rem;font-weight:700;min-width:9rem;padding:1rem;margin:0 .8rem .8rem 0;cursor:pointer;
-          color:inherit;background:none;border:2px solid var(--soft);border-radius:.7rem}
+        #ask p{margin:0}#ask h2{font-size:1.7rem;line-height:1.2;margin:1.1rem 0 .2rem}
+        .cost{display:flex;align-items:center;gap:1rem}.cost input{flex:1;min-width:0;height:2rem}
+        .cost output{width:7rem;font-size:2rem;font-weight:700;text-align:right}
+        #ask .caption{display:flex;flex-wrap:wrap;gap:0 1.5rem;margin:.6rem 0 .1rem;color:var(--soft)}.caption b{margin-right:auto}
+        .policy{display:grid;grid-template-columns:minmax(0,1fr) 4rem;gap:0 1rem;align-items:center;padding:.3rem 0;line-height:1.3}
+        .policy b{display:block;color:var(--c);font-size:1.25rem}.policy p:first-child{grid-column:1/-1}
+        .bar{display:flex;height:1.8rem}.minutes{color:var(--c);font-size:1.7rem;font-weight:700;text-align:right}
+        .bar i{background:var(--c)}.mistakes{opacity:.35}.caption .key{--c:var(--soft);height:.8rem;margin-bottom:0}
+        @media(min-width:56rem){.policy{grid-template-columns:37rem minmax(0,1fr) 5.5rem}.policy p:first-child{grid-column:auto}}
+        #ask #pays{font-size:1.45rem;font-weight:700;line-height:1.3;border-left:4px solid var(--ink);padding-left:.8rem;margin:.9rem 0}
+        summary{cursor:pointer;font-weight:600}a{color:inherit}
         .price{display:grid;grid-template-columns:max-content minmax(8rem,1fr) 5rem;gap:.4rem .8rem;align-items:center;font-size:1.05rem}
         @media(min-width:56rem){.choose{display:grid;grid-template-columns:17rem minmax(0,1fr);gap:0 1.5rem;align-items:center}
           .choose .price{grid-template-columns:1fr 4.8rem}.choose label{grid-column:1/-1}.choose .legend{margin:.3rem 0 0}}
         input{accent-color:var(--automatic)}
-        .price output{font-weight:600}#pays{font-size:1.45rem;font-weight:700;line-height:1.3}
+        .price output{font-weight:600}
         .good{color:var(--limits)}.bad{color:var(--bad)}
         .scroll{overflow-x:auto}table{width:100%;border-collapse:collapse;font-size:.9rem;font-variant-numeric:tabular-nums}
         th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid var(--line);white-space:nowrap}

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Text.Json;
+using Comparison.Modes;
 using Comparison.Serving;
 
 namespace Comparison.Reporting;
@@ -12,30 +14,33 @@ internal static class YearControls
     /// <summary>Losses within this share of each other count as equal, because the measurements vary by more.</summary>
     private const double Tie = 0.1;
 
-    private static readonly int[] Prices = [0, 5, 60, 300, 3600];
-
     private static readonly string Code = PageFiles.Read("report/year.js");
 
-    /// <summary>Returns the question that the script shows in place of the verdict, until the reader has chosen a cost.</summary>
-    public static string Ask() => $"""
-        <section id="ask" hidden><h2>What does one false promotion cost you?</h2>
-        <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Which policy is better
-        depends on that cost, and this program cannot measure it. Choose the downtime that would be just as bad:</p>
-        <p>{string.Concat(Prices.Select(price => $"<button type=\"button\" value=\"{price}\">{Words.Time(price)}</button>"))}</p></section>
+    /// <summary>Returns the first screen: the cost slider, and a bar for each policy. All are described before any of them wins.</summary>
+    public static string Ask(Report report) => $"""
+        <section id="ask"><h2><label for="price">What does one false promotion cost you?</label></h2>
+        <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Choose the downtime that
+        would be just as bad.</p>
+        <p class="cost"><input type="range" id="price" min="0" max="100" step="1"><output class="price-words">0 s</output></p>
+        <p class="caption"><b>Minutes lost per year</b><span><span class="key downtime"></span>Without a leader</span>
+        <span><span class="key mistakes"></span>Cost of false promotions</span></p>
+        {Policy(PromotionMode.Automatic.Key, PromotionMode.Automatic.Title, PromotionMode.Automatic.Says)}
+        {Policy(PromotionMode.Approval.Key, PromotionMode.Approval.Title, $"An operator approves after {Reaction(report)}.")}
+        <p class="caption"><b>Two further policies</b></p>
+        {Policy("delay", Report.DelayTitle, $"Waits {Delay(report)} for the leader to return, then promotes by itself.")}
+        {Policy(PromotionMode.Limits.Key, PromotionMode.Limits.Title, PromotionMode.Limits.Says)}
+        <p id="pays" role="status">Move the slider to your estimate.</p></section>
         """;
 
-    /// <summary>Returns the sliders.</summary>
+    /// <summary>Returns the sliders for the other assumptions.</summary>
     public static string Write(Report report) => $"""
         <div class="price">
-        <label for="price">Cost of a false promotion</label>
-        <input type="range" id="price" min="0" max="100" step="1">
-        <output id="price-words">{Words.Time(report.Script.Year.MinutesPerFalsePromotion * 60)}</output>
         <label for="reaction">Operator reaction time</label>
         <input type="range" id="reaction" min="0" max="100" step="1">
-        <output id="reaction-words">{Words.Time(report.Script.Operator.MedianSeconds)}</output>
+        {Reaction(report)}
         <label for="delay">Delay before promoting</label>
         <input type="range" id="delay" min="0" max="100" step="1">
-        <output id="delay-words">{Words.Time(report.Script.Year.DelaySeconds)}</output>
+        {Delay(report)}
         {FreezeSlider(report)}
         </div>
         """;
@@ -68,6 +73,16 @@ internal static class YearControls
         var json = JsonSerializer.Serialize(figures, JsonSerializerOptions.Web);
         return $"<script type=\"module\">\nconst figures = {json};\n{Code}</script>";
     }
+
+    private static string Policy(string key, string title, string descriptionHtml) => $"""
+        <div class="policy {key}"><p><b>{WebUtility.HtmlEncode(title)}</b><span>{descriptionHtml}</span></p>
+        <p class="bar"><i class="downtime"></i><i class="mistakes"></i></p><p class="minutes"></p></div>
+        """;
+
+    private static string Reaction(Report report) =>
+        $"<output class=\"reaction-words\">{Words.Time(report.Script.Operator.MedianSeconds)}</output>";
+
+    private static string Delay(Report report) => $"<output class=\"delay-words\">{Words.Time(report.Script.Year.DelaySeconds)}</output>";
 
     private static string FreezeSlider(Report report) => report.FreezeChoices is [var first, _, ..] choices
         ? $"""

@@ -71,17 +71,31 @@ function draw(price, reaction, delay) {
 function verdictOf(price, reaction, delay) {
   const [now, approved, delayed] = [lossAt(automatic, reaction, price), lossAt(approval, reaction, price), lossAt(approval, delay, price)];
   const limited = lossAt(modes.find(mode => mode.key === 'limits'), reaction, price);
-  const winner = limited < (1 - tie) * Math.min(now, approved, delayed) ? `Automatic within limits loses least: ${short(limited)} minutes per year.`
+  return limited < (1 - tie) * Math.min(now, approved, delayed) ? 'Automatic within limits loses least.'
     : now <= Math.min(approved, delayed) ? 'Immediate automatic promotion loses least.'
     : Math.abs(approved - delayed) <= tie * approved ? `Waiting pays off, but a delay of ${words(delay)} does as well as an operator.`
     : delayed < approved ? `Automatic promotion after ${words(delay)} loses least.`
     : `Approval loses least, but only by its timing: a delay of ${words(reaction)} would do the same.`;
-  return [winner, `Minutes lost per year: ${short(now)} if immediate, ${short(approved)} with approval, ${short(delayed)} after the delay.`];
 }
 
-function show({ price, reaction, delay }) {
-  for (const [name, value] of Object.entries({ price, reaction, delay })) $(`${name}-words`).textContent = words(value);
-  [$('pays').textContent, $('losses').textContent] = verdictOf(price, reaction, delay);
+function drawBars(price, reaction, delay) {
+  const bars = [...modes.map(mode => [mode.key, mode, reaction]), ['delay', approval, delay]];
+  const most = Math.max(1, ...bars.map(([, mode, seconds]) => lossAt(mode, seconds, price)));
+  for (const [key, mode, seconds] of bars) {
+    const find = selector => document.querySelector(`.policy.${key} ${selector}`);
+    const downtime = at(mode.minutes, seconds), loss = lossAt(mode, seconds, price);
+    find('.downtime').style.width = `${100 * downtime / most}%`;
+    find('.mistakes').style.width = `${100 * (loss - downtime) / most}%`;
+    find('.minutes').textContent = short(loss);
+  }
+}
+
+// There is no verdict until the reader has chosen a cost.
+function show({ price, reaction, delay }, hasVerdict = true) {
+  for (const [name, value] of Object.entries({ price, reaction, delay }))
+    for (const output of document.querySelectorAll(`.${name}-words`)) output.textContent = words(value);
+  if (hasVerdict) $('pays').textContent = verdictOf(price, reaction, delay);
+  drawBars(price, reaction, delay);
   draw(price, reaction, delay);
 }
 
@@ -96,12 +110,5 @@ if (plot && automatic && approval) {
     $('freeze-words').textContent = freezes[event.target.value].words;
     show(chosen);
   });
-  $('ask').addEventListener('click', ({ target }) => {
-    if (!target.matches('button')) return;
-    $('price').value = placeOf(chosen.price = Number(target.value), MOST_PRICE);
-    [$('ask').hidden, $('answer').hidden] = [true, false];
-    show(chosen);
-    $('price').focus({ preventScroll: true });
-  });
-  [$('ask').hidden, $('answer').hidden] = [false, true];
+  show(chosen, false);
 }

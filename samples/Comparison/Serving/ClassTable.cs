@@ -1,6 +1,6 @@
-using System.Globalization;
 using System.Net;
 using Comparison.Experiments;
+using Comparison.Faults;
 using Comparison.Modes;
 
 namespace Comparison.Serving;
@@ -8,22 +8,23 @@ namespace Comparison.Serving;
 /// <summary>Compares the class, which decides in the operator-approved cluster, with the automatic policy, for the report.</summary>
 internal static class ClassTable
 {
-    private const string Style = """
+    private const string Header = """
         <style>
         #totals{display:grid;grid-template-columns:repeat(auto-fit,minmax(18rem,1fr));gap:1rem}
         #totals div{border:1px solid var(--line);border-top:.25rem solid var(--c);border-radius:.5rem;padding:.5rem 1rem}
         #totals p{margin:0}#totals p:first-child{color:var(--c);font-weight:700}#totals b{font-size:2rem;line-height:1.15}
         #today td{white-space:normal;vertical-align:top}#today small{display:block;font-size:.9em}
-        </style>
+        @media(min-width:56rem){#back{position:absolute;top:-.5rem;right:1rem}}
+        </style><p id="back"><a href="./">← Back to the experiments</a></p>
         """;
 
-    /// <summary>Returns the totals of both, without the disturbed experiments.</summary>
+    /// <summary>Returns the totals of both, over the experiments in which they can be compared.</summary>
     public static string WriteTotals(IReadOnlyList<ClassResult> rows)
     {
-        ExperimentResult[] results = [.. rows.Select(row => row.Result).Where(result => result is { IsDisturbed: false, IsSecret: false })];
+        ExperimentResult[] results = [.. rows.Select(row => row.Result).Where(result => !result.IsSecret && WhyExcluded(result) is null)];
         return results.Length == 0
-            ? Style
-            : $"{Style}<section id=\"totals\" aria-label=\"Today's totals\">{Totals("The class today", PromotionMode.Approval, results)}" +
+            ? Header
+            : $"{Header}<section id=\"totals\" aria-label=\"Today's totals\">{Totals("The class today", PromotionMode.Approval, results)}" +
                 $"{Totals("Automatic promotion today", PromotionMode.Automatic, results)}</section>";
     }
 
@@ -37,27 +38,29 @@ internal static class ClassTable
     private static string Totals(string title, PromotionMode mode, ExperimentResult[] results)
     {
         ExperimentFigures[] all = [.. results.Select(result => Of(result, mode))];
-        Verdict[] verdicts =
-            [.. all.Select(figures => figures.Verdict).OfType<Verdict>().Where(verdict => verdict.IsRight is not null)];
-        var surprises = verdicts.Length == 0
-            ? ""
-            : $", right in {verdicts.Count(verdict => verdict.IsRight == true)} of {Count(verdicts.Length, "surprise")}";
         return $"<div class=\"{mode.Key}\"><p>{title}</p>" +
             $"<p><b>{Seconds(all.Sum(figures => figures.WithoutLeaderSeconds))}</b> without a leader</p>" +
-            $"<p>{Count(all.Sum(figures => figures.FalsePromotions), "false promotion")}{surprises}</p></div>";
+            $"<p>{Count(all.Sum(figures => figures.FalsePromotions), "false promotion")}</p></div>";
     }
 
     private static string Row(ClassResult row)
     {
         var (result, approve, reject, wait) = row;
-        var title = (result.IsSurprise ? "Surprise: " : "") + WebUtility.HtmlEncode(result.Title)
-            + (result.Seconds is { } length ? string.Create(CultureInfo.InvariantCulture, $", {length} s") : "")
-            + Note(!result.HasFence, "No fence", "bad")
-            + Note(result.LacksLateWrite, "No late write occurred", "bad")
-            + Note(result.IsDisturbed, "Disturbed, not in the totals", "bad");
+        var excluded = WhyExcluded(result);
+        var title = WebUtility.HtmlEncode(result.Title) + Note(excluded is not null, $"Not in the totals: {excluded}", "");
         return $"<tr><td>{title}</td><td>{Cell(Of(result, PromotionMode.Approval))}</td>" +
             $"<td>{Cell(Of(result, PromotionMode.Automatic))}</td>" +
             $"<td>{(approve + reject + wait == 0 ? "" : $"{approve} approve, {reject} reject, {wait} wait")}</td></tr>";
+    }
+
+    private static string? WhyExcluded(ExperimentResult result)
+    {
+        if (result.Key == FaultCatalog.Of(FaultKind.LoseMajority).Key)
+        {
+            return "no operator can affect it";
+        }
+
+        return result.IsDisturbed ? "disturbed" : null;
     }
 
     private static string Cell(ExperimentFigures figures)
@@ -65,7 +68,6 @@ internal static class ClassTable
         var (twice, rejected) = figures.LateWrites;
         return Seconds(figures.WithoutLeaderSeconds)
             + (figures.Predicted is { } predicted ? $" (predicted {Seconds(predicted)})" : "")
-            + Note(figures.Guesses?.All > 0, $"{figures.Guesses?.Right} of {figures.Guesses?.All} predicted it", "")
             + (figures.Verdict is { } verdict
                 ? Note(isShown: true, verdict.Text, verdict.IsRight switch { true => "good", false => "bad", null => "" })
                 : Note(figures.FalsePromotions > 0, Count(figures.FalsePromotions, "false promotion"), "bad"))

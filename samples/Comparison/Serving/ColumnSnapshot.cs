@@ -31,12 +31,6 @@ internal sealed record ColumnSnapshot
 
     public required long RecordedTwice { get; init; }
 
-    /// <summary>Results that a replaced leader recorded.</summary>
-    public required int RecordedByReplaced { get; init; }
-
-    /// <summary>Writes from replaced leaders that the database rejected.</summary>
-    public required long RefusedWrites { get; init; }
-
     public required IReadOnlyList<MemberSnapshot> Members { get; init; }
 
     /// <summary>Tasks done in each second, the newest last.</summary>
@@ -86,12 +80,11 @@ internal sealed record ColumnSnapshot
     /// <param name="column">The cluster.</param>
     /// <param name="classroom">The class with its phones, or null.</param>
     /// <param name="window">The period of the latest experiment, or null.</param>
-    /// <param name="isSecret">Whether that experiment's fault must stay hidden.</param>
     /// <param name="now">The instant, in nanoseconds.</param>
-    public static ColumnSnapshot Of(Column column, Classroom? classroom, ExperimentWindow? window, bool isSecret, long now)
+    public static ColumnSnapshot Of(Column column, Classroom? classroom, ExperimentWindow? window, long now)
     {
         const int StoryLines = 20;
-        var secret = isSecret ? window?.Experiment : null;
+        var secret = window is { IsSecret: true } ? window.Experiment : null;
         var isCovered = secret is not null && column.Mode != PromotionMode.Approval;
 
         // During a surprise, the ledger is shown as it was before the fault, and only what the members report is added.
@@ -114,8 +107,6 @@ internal sealed record ColumnSnapshot
             Done = column.Done,
             Lost = counted?.Lost ?? 0,
             RecordedTwice = counted?.Counts.RecordedTwice ?? 0,
-            RecordedByReplaced = column.LateWrites.Accepted,
-            RefusedWrites = column.LateWrites.Rejected,
             Members = isCovered ? [] : [.. column.Cluster.Names.Select(Describe)],
             PerSecond = live.PerSecond,
             PerSecondAgo = live.PerSecondAgo,

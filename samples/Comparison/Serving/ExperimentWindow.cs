@@ -13,8 +13,15 @@ internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experi
 
     private const double SecondsAfter = 6;
 
+    /// <summary>The axis of every surprise has this length, which therefore reveals nothing.</summary>
+    private const double SecretSeconds = 30;
+
     /// <summary>Limits the plot's data if a request is left open for a long time.</summary>
     private const double MaxSeconds = 180;
+
+    /// <summary>Whether the experiment is a surprise whose fault and duration must stay hidden.</summary>
+    [JsonIgnore]
+    public bool IsSecret { get; init; }
 
     /// <summary>The end of the period so far. Like the following times, it is in seconds since the fault began.</summary>
     public double Elapsed => (End - Experiment.Began) / 1e9;
@@ -23,7 +30,7 @@ internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experi
     public double From => Math.Max(-SecondsBefore, Elapsed - MaxSeconds);
 
     /// <summary>The end of the time axis, which leaves room for the rest of the fault.</summary>
-    public double To => Math.Max(Elapsed, Math.Min(Experiment.Seconds + SecondsAfter, From + MaxSeconds));
+    public double To => Math.Max(Elapsed, Math.Min(IsSecret ? SecretSeconds : Experiment.Seconds + SecondsAfter, From + MaxSeconds));
 
     /// <summary>The end of the fault so far.</summary>
     public double FaultUntil => ((Experiment.Ended ?? End) - Experiment.Began) / 1e9;
@@ -32,13 +39,13 @@ internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experi
     [JsonIgnore]
     public int Seconds => (int)Math.Ceiling(Elapsed - From) + 1;
 
-    public static ExperimentWindow Of(Experiment experiment, IEnumerable<Column> columns, long now)
+    public static ExperimentWindow Of(Experiment experiment, IEnumerable<Column> columns, bool isSecret, long now)
     {
         var recovered = columns.SelectMany(column => column.Ledger.Vacancies(experiment.Began, now))
             .Where(experiment.Caused)
             .Select(vacancy => vacancy.Until)
             .Append(experiment.Ended ?? now)
             .Max();
-        return new ExperimentWindow(experiment, Math.Min(now, recovered + (long)(SecondsAfter * 1e9)));
+        return new ExperimentWindow(experiment, Math.Min(now, recovered + (long)(SecondsAfter * 1e9))) { IsSecret = isSecret };
     }
 }

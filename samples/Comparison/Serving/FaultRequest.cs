@@ -2,7 +2,7 @@ using Comparison.Faults;
 
 namespace Comparison.Serving;
 
-/// <summary>The body of a request to inject a fault. All fields are optional.</summary>
+/// <summary>The body of a request to select or inject a fault. All fields are optional.</summary>
 /// <param name="Seconds">The duration of the fault.</param>
 /// <param name="Predictions">The predicted seconds without a leader, by mode key.</param>
 /// <param name="IsSecret">Whether the page hides the fault, as for a surprise.</param>

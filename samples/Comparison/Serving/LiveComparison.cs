@@ -5,6 +5,7 @@ using Serilog;
 using Serilog.Events;
 using Serilog.Formatting.Compact;
 using Spectre.Console;
+using TaskDispatch.Records;
 
 namespace Comparison.Serving;
 
@@ -25,12 +26,13 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         {
             console.MarkupLine("[bold]Failover: automatic and operator-approved, side by side[/]");
             await using var stage = new Stage(columns) { Classroom = command.Phones is null ? null : new Classroom() };
-            await using var app = Build(stage);
+            await using var feed = new StateFeed(() => LessonState.Of(stage, BootClock.NowNanoseconds), TimeProvider.System);
+            await using var app = Build(stage, feed);
             var start = new StartupGate(columns, text => console.WriteLine($"  {text}"));
             stage.WaitsFor = () => start.IsOver ? null : start.WaitsFor;
             await ServeAsync(app, "--port", command.Port, cancellationToken);
             console.MarkupLineInterpolated($"The page is at [bold]{app.Urls.First()}[/]");
-            await using var phones = await ServePhonesAsync(stage, cancellationToken);
+            await using var phones = await ServePhonesAsync(stage, feed, cancellationToken);
             console.WriteLine($"Starting {columns.Length} clusters of three processes. The page shows the progress.");
             await start.RunAsync(cancellationToken);
             foreach (var column in columns)
@@ -50,14 +52,14 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
     }
 
     /// <summary>Starts the server for phones, if it is enabled.</summary>
-    private async Task<WebApplication?> ServePhonesAsync(Stage stage, CancellationToken cancellationToken)
+    private async Task<WebApplication?> ServePhonesAsync(Stage stage, StateFeed feed, CancellationToken cancellationToken)
     {
         if (command.Phones is not { } port || stage.Classroom is not { } classroom)
         {
             return null;
         }
 
-        var app = PhoneServer.Build(stage, classroom, port);
+        var app = PhoneServer.Build(stage, feed, classroom, port);
         await ServeAsync(app, "--phones", port, cancellationToken);
         stage.PhoneAddress = PhoneServer.Address(app, command.PhoneHost);
         var address = stage.PhoneAddress ?? "(this machine has no network address)";
@@ -79,7 +81,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         }
     }
 
-    private WebApplication Build(Stage stage)
+    private WebApplication Build(Stage stage, StateFeed feed)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls($"http://127.0.0.1:{command.Port}");
@@ -98,7 +100,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
                 shared: true));
         var app = builder.Build();
         app.UseHostFiltering();
-        app.MapPage(stage);
+        app.MapPage(stage, feed);
         app.MapReport(command.Out, stage);
         return app;
     }

@@ -1,6 +1,5 @@
 using Comparison.Faults;
 using Comparison.Phones;
-using TaskDispatch.Records;
 
 namespace Comparison.Serving;
 
@@ -9,7 +8,7 @@ internal static class PageRoutes
 {
     private const string ClickReason = "clicked on the comparison's page";
 
-    public static void MapPage(this WebApplication app, Stage stage)
+    public static void MapPage(this WebApplication app, Stage stage, StateFeed feed)
     {
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "index.html", "text/html; charset=utf-8");
@@ -17,30 +16,14 @@ internal static class PageRoutes
         app.MapPageFile("/replay.css", "replay.css", "text/css; charset=utf-8");
         app.MapScripts(
             "page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence", "replay", "cluster");
-        app.MapGet("/faults", () => FaultCatalog.All.Append(Surprise.Info));
+        app.MapGet("/faults", () => LessonPath.All);
         app.MapGet("/phones.svg", () => stage is { Classroom: { } classroom, PhoneAddress: { } address }
             ? Results.Text(QrCode.Draw(address, classroom.Code), "image/svg+xml")
             : Results.NotFound());
-        app.MapGet("/events", context =>
-            EventStream.SendAsync(context, () => Snapshot.Of(stage, BootClock.NowNanoseconds), app.Lifetime.ApplicationStopping));
-        app.MapPost("/faults/{key}", (string key, FaultRequest call) =>
-            Find(key) is { } fault ? Inject(stage, fault, call) : Results.NotFound());
-        app.MapPost("/questions/{key}", (string key, FaultRequest call) =>
-        {
-            if (Find(key) is not { } fault)
-            {
-                return Results.NotFound();
-            }
-
-            stage.Ask(fault, call.Seconds);
-            return Results.NoContent();
-        });
+        app.MapGet("/events", context => feed.SendAsync(context, state => state.Projector, app.Lifetime.ApplicationStopping));
+        app.MapPost("/faults/{key}", (string key, FaultRequest call) => Validated(stage, key, call, Inject));
+        app.MapPost("/questions/{key}", (string key, FaultRequest call) => Validated(stage, key, call, Ask));
         app.MapPost("/end-fault", () => stage.TryEnd() ? Results.NoContent() : Results.Conflict());
-        app.MapPost("/fence", async (FenceRequest call, CancellationToken cancellationToken) =>
-        {
-            await stage.SetFenceAsync(call.IsOn, cancellationToken);
-            return Results.NoContent();
-        });
         app.MapPost("/start-over", async (CancellationToken cancellationToken) =>
             await stage.TryStartOverAsync(cancellationToken) ? Results.NoContent() : Results.Conflict());
         foreach (var action in new[] { "approve", "reject" })
@@ -57,20 +40,31 @@ internal static class PageRoutes
                 : Results.NotFound());
     }
 
-    private static FaultInfo? Find(string key) => FaultCatalog.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key);
+    private static IResult Validated(Stage stage, string key, FaultRequest call, Func<Stage, FaultInfo, FaultRequest, IResult> handle)
+    {
+        if (LessonPath.Find(key) is not { } fault)
+        {
+            return Results.NotFound();
+        }
+
+        return call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem
+            ? Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest)
+            : handle(stage, fault, call);
+    }
+
+    private static IResult Ask(Stage stage, FaultInfo fault, FaultRequest call)
+    {
+        stage.Ask(fault, call.Seconds);
+        return Results.NoContent();
+    }
 
     private static IResult Inject(Stage stage, FaultInfo fault, FaultRequest call)
     {
-        if (call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem)
-        {
-            return Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest);
-        }
-
         var isSurprise = fault == Surprise.Info;
         var error = stage.Inject(
             isSurprise ? Surprise.Draw(Random.Shared) : fault,
             isSurprise || call.IsSecret,
-            TimeSpan.FromSeconds(call.Seconds ?? fault.Seconds),
+            TimeSpan.FromSeconds(call.Seconds ?? (isSurprise ? Surprise.DrawSeconds(Random.Shared) : fault.Seconds)),
             call.Predictions ?? new Dictionary<string, double>());
         return error is null ? Results.Accepted() : Results.Problem(error, statusCode: StatusCodes.Status409Conflict);
     }

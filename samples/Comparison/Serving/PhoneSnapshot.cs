@@ -5,5 +5,4 @@ namespace Comparison.Serving;
 /// <param name="Code">The join code.</param>
 /// <param name="Present">The number of connected phones.</param>
 /// <param name="MedianSeconds">The median reaction time, or null before the first vote.</param>
-/// <param name="Question">The experiment that the phones are predicting, or null.</param>
-internal sealed record PhoneSnapshot(string? Address, string Code, int Present, double? MedianSeconds, QuestionSnapshot? Question);
+internal sealed record PhoneSnapshot(string? Address, string Code, int Present, double? MedianSeconds);

@@ -35,7 +35,7 @@ internal static class ReportPage
         });
     }
 
-    /// <summary>Adds the class's totals above the report's plot, and its table below, so that the plot is on the first screen.</summary>
+    /// <summary>Adds the class's totals to the report's first screen, and its table to the details, below their first plot.</summary>
     /// <param name="report">The report.</param>
     /// <param name="origin">A note on the origin of the report's measurements.</param>
     /// <param name="today">Today's experiments.</param>

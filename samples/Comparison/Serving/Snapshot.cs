@@ -1,13 +1,15 @@
 using Comparison.Experiments;
+using Comparison.Faults;
 
 namespace Comparison.Serving;
 
 /// <summary>What the page shows, at one instant.</summary>
 /// <param name="WaitsFor">What startup is still waiting for, or null.</param>
 /// <param name="Playing">The key of the active fault, or null.</param>
-/// <param name="Undecided">The leaderless cluster that needs a decision before the next experiment, or null.</param>
+/// <param name="Question">The current experiment.</param>
+/// <param name="Obstacle">What that experiment waits for before it can run, or null.</param>
+/// <param name="Next">The key of the next step, or null for the report.</param>
 /// <param name="IsBusy">Whether the machine was recently too busy for accurate timing.</param>
-/// <param name="HasFence">Whether fencing is on.</param>
 /// <param name="Unasked">The number of vacancies that no fault explains.</param>
 /// <param name="Faults">The faults in the plot: from and to, in seconds before now.</param>
 /// <param name="Window">The period of the latest experiment, or null before the first.</param>
@@ -17,9 +19,10 @@ namespace Comparison.Serving;
 internal sealed record Snapshot(
     string? WaitsFor,
     string? Playing,
-    string? Undecided,
+    QuestionSnapshot Question,
+    string? Obstacle,
+    string? Next,
     bool IsBusy,
-    bool HasFence,
     int Unasked,
     IReadOnlyList<IReadOnlyList<double>> Faults,
     ExperimentWindow? Window,
@@ -29,20 +32,22 @@ internal sealed record Snapshot(
 {
     private static readonly long BusyFor = (long)TimeSpan.FromSeconds(15).TotalNanoseconds;
 
-    public static Snapshot Of(Stage stage, long now)
+    public static Snapshot Of(Stage stage, Question question, long now)
     {
         var results = stage.Experiments.Results(now);
 
         // Omit an experiment that has started since the results were read.
         var experiments = stage.Experiments.All.Take(results.Count).ToArray();
         var isSecret = results is [.., { IsSecret: true }];
-        var window = experiments is [.., var latest] ? ExperimentWindow.Of(latest, stage.Columns, now) : null;
+        var window = experiments is [.., var latest] ? ExperimentWindow.Of(latest, stage.Columns, isSecret, now) : null;
+        var (waitsFor, playing) = (stage.WaitsFor(), stage.Playing);
         return new Snapshot(
-            stage.WaitsFor(),
-            stage.Playing?.Key,
-            stage.Undecided,
+            waitsFor,
+            playing?.Key,
+            QuestionSnapshot.Of(question, stage.Columns.Select(column => column.Mode.Key)),
+            waitsFor is null && playing is null ? stage.FindObstacle(question.Fault) : null,
+            LessonPath.After(experiments.Select(experiment => experiment.Announced))?.Key,
             stage.Columns.Any(column => column.TimerDelay.WasTooLate(now - BusyFor, until: null)),
-            stage.HasFence,
             stage.Experiments.CountUnexplained(now),
             [
                 .. experiments.Select(experiment =>
@@ -50,15 +55,10 @@ internal sealed record Snapshot(
                     .Where(fault => fault[1] < ColumnSnapshot.PlotSeconds),
             ],
             window,
-            [.. stage.Columns.Select(column => ColumnSnapshot.Of(column, stage.Classroom, window, isSecret, now))],
+            [.. stage.Columns.Select(column => ColumnSnapshot.Of(column, stage.Classroom, window, now))],
             results,
             stage.Classroom is { } classroom
-                ? new PhoneSnapshot(
-                    stage.PhoneAddress,
-                    classroom.Code,
-                    classroom.Present,
-                    Median(classroom.Reactions),
-                    stage.Question is { } question ? QuestionSnapshot.Of(question, stage.Columns.Select(column => column.Mode.Key)) : null)
+                ? new PhoneSnapshot(stage.PhoneAddress, classroom.Code, classroom.Present, Median(classroom.Reactions))
                 : null);
     }
 

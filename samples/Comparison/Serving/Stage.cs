@@ -9,11 +9,15 @@ namespace Comparison.Serving;
 /// <summary>Holds all columns and applies one fault at a time to them. Thread-safe.</summary>
 internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
 {
+    /// <summary>A member's crash can be confirmed only after the connections to it have been open for a moment.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(1);
+
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly List<ClassResult> _before = [];
     private Task _injection = Task.CompletedTask;
     private TaskCompletionSource _endEarly = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool _hasFence = true;
 
     public IReadOnlyList<Column> Columns { get; } = columns;
 
@@ -31,13 +35,34 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     /// <summary>The active fault, or null.</summary>
     public FaultInfo? Playing { get; private set; }
 
-    /// <summary>The experiment that the phones can predict, or null until the teacher selects the next one.</summary>
-    public Question? Question { get; private set; } = new(FaultCatalog.All[0]);
+    /// <summary>The experiment that the pages show: the selected one, or else the latest.</summary>
+    public Question Question { get; private set; } = new(LessonPath.Steps[0]);
 
-    /// <summary>The leaderless cluster that needs a decision before the next experiment, or null.</summary>
-    public string? Undecided => Playing is null && WaitsFor() is null
-        ? Columns.FirstOrDefault(column => column.Leader is null)?.Mode.Title
-        : null;
+    /// <summary>Describes what the clusters must recover from before a fault can be injected, or returns null.</summary>
+    public string? FindObstacle(FaultInfo fault)
+    {
+        // A restart of all members needs neither a leader nor a majority.
+        if (fault.Kind == FaultKind.RestartAll)
+        {
+            return null;
+        }
+
+        // A cluster without a leader cannot lose one, so the result would be a misleading 0 s.
+        if (Columns.FirstOrDefault(column => column.Leader is null) is { } vacant)
+        {
+            return $"Run waits until the {vacant.Mode.Title} cluster has a leader.";
+        }
+
+        // While one member is missing, the next fault would remove the majority.
+        if (Columns.FirstOrDefault(column => column.State.StableFor < SettleTime) is not { } recovering)
+        {
+            return null;
+        }
+
+        return recovering.Cluster.Names.Except(recovering.State.Joined).FirstOrDefault() is { } missing
+            ? $"Run waits until {missing} has rejoined the {recovering.Mode.Title} cluster."
+            : $"Run waits until the {recovering.Mode.Title} cluster is stable.";
+    }
 
     /// <summary>Applies a fault to all columns at the same time. Returns null, or the reason why it cannot start now.</summary>
     public string? Inject(FaultInfo fault, bool isSurprise, TimeSpan duration, IReadOnlyDictionary<string, double> predictions)
@@ -49,30 +74,28 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
                 return "Wait until startup or the current experiment has finished.";
             }
 
-            // A cluster without a leader cannot lose one, so the result would be a misleading 0 s.
-            if (fault.Kind != FaultKind.RestartAll && Undecided is { } title)
+            if (FindObstacle(fault) is { } obstacle)
             {
-                return $"{title} has no leader. Promote one before the next experiment.";
+                return obstacle;
             }
 
             Playing = isSurprise ? Surprise.Info : fault;
-            var question = Question?.Fault == Playing ? Question : null;
-            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds, question);
-            Question = null;
+            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds);
+            Question = Question.Close(Playing, duration.TotalSeconds);
             _endEarly = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _injection = Task.Run(() => InjectAsync(fault, duration, _endEarly.Task));
             return null;
         }
     }
 
-    /// <summary>Lets the phones predict an experiment. Has no effect while a fault is active.</summary>
+    /// <summary>Selects an experiment, which the phones can then predict. Has no effect while a fault is active.</summary>
     public void Ask(FaultInfo fault, double? seconds)
     {
         lock (_lock)
         {
             if (Playing is null)
             {
-                Question = (Question?.Fault == fault ? Question : new Question(fault)) with { Seconds = seconds };
+                Question = Question.Select(fault, seconds);
             }
         }
     }
@@ -82,7 +105,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         lock (_lock)
         {
-            if (Question is not { Fault.IsYesOrNo: false } || Question.Fault.Key != key)
+            if (Question is not { IsOpen: true, Fault.IsYesOrNo: false } || Question.Fault.Key != key)
             {
                 return false;
             }
@@ -97,7 +120,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         lock (_lock)
         {
-            if (Question is not { Fault.IsYesOrNo: true } || Question.Fault.Key != key)
+            if (Question is not { IsOpen: true, Fault.IsYesOrNo: true } || Question.Fault.Key != key)
             {
                 return false;
             }
@@ -114,17 +137,6 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         {
             return Playing is not null && _endEarly.TrySetResult();
         }
-    }
-
-    /// <summary>Whether fencing is on.</summary>
-    public bool HasFence { get; private set; } = true;
-
-    /// <summary>Turns fencing on or off in all databases.</summary>
-    public async Task SetFenceAsync(bool isOn, CancellationToken cancellationToken)
-    {
-        await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(isOn, cancellationToken)));
-        HasFence = isOn;
-        Experiments.SetFence(isOn);
     }
 
     /// <summary>Returns all results of the lesson, including those from before a reset.</summary>
@@ -149,7 +161,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
             _before.AddRange(Current());
             Experiments.Clear();
             Classroom?.StartOver();
-            Question ??= new Question(FaultCatalog.All[0]);
+            Question = Question.Select(LessonPath.Steps[0], seconds: null);
         }
 
         await Task.WhenAll(Columns.Select(column => column.StartOverAsync(cancellationToken)));
@@ -170,6 +182,13 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         try
         {
+            // The fence stays as it is after the fault, because the late write arrives then.
+            if (fault.HasFence != _hasFence)
+            {
+                await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(fault.HasFence, _stop.Token)));
+                _hasFence = fault.HasFence;
+            }
+
             if (fault.IsAboutRaft
                 && (await Task.WhenAll(Columns.Select(column => column.Faults.SeparateRolesAsync(_stop.Token)))).Contains(true))
             {

@@ -31,7 +31,6 @@ internal sealed record Timeline(
     public static Timeline Of(Column column, Classroom? classroom, long end, int seconds)
     {
         var start = end - (seconds * 1_000_000_000L);
-        var open = Ballot.Of(column) is { } ballot ? classroom?.Votes(ballot) : null;
         return new Timeline(
             column.Work.PerSecond(end, seconds),
             end % 1_000_000_000 / 1e9,
@@ -51,8 +50,7 @@ internal sealed record Timeline(
             [
                 .. (classroom?.Votes(column.Mode.Key) ?? [])
                     .Where(vote => vote.At > start && vote.At <= end)
-                    .Select(vote =>
-                        new VoteSnapshot(Ago(vote.At), vote.Approves, vote.Waits, open?.Contains(vote) == true, vote.ReactionSeconds)),
+                    .Select(vote => new VoteSnapshot(Ago(vote.At), vote.Approves, vote.Waits)),
             ]);
 
         double Ago(long at) => Math.Max(0, end - at) / 1e9;

@@ -27,6 +27,9 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
 
     public string Output => string.Join(Environment.NewLine, _output);
 
+    /// <summary>The CPU time of the program's own process, without the members.</summary>
+    public TimeSpan ProcessorTime => _process!.ProcessorTime;
+
     /// <summary>The loopback URL of the phones' page, and the join code.</summary>
     public (string Address, string Code) Phones =>
         (PhoneLine().Match(Output).Result("http://127.0.0.1:$1/"), PhoneLine().Match(Output).Groups[2].Value);
@@ -48,9 +51,14 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     }
 
     /// <summary>Returns the snapshot that the page currently receives.</summary>
-    public async Task<JsonNode> SnapshotAsync()
+    public async Task<JsonNode> SnapshotAsync() => await ReadStateAsync($"{await AddressAsync()}/events");
+
+    /// <summary>Returns the state that the phone with a secret currently receives.</summary>
+    public Task<JsonNode> PhoneStateAsync(string phone) => ReadStateAsync($"{Phones.Address}events?phone={phone}");
+
+    private async Task<JsonNode> ReadStateAsync(string url)
     {
-        await using var events = await _http.GetStreamAsync(new Uri($"{await AddressAsync()}/events"), TestContext.Current.CancellationToken);
+        await using var events = await _http.GetStreamAsync(new Uri(url), TestContext.Current.CancellationToken);
         using var reader = new StreamReader(events);
         var line = await reader.ReadLineAsync(TestContext.Current.CancellationToken);
         return JsonNode.Parse(line!["data: ".Length..])!;

@@ -30,6 +30,9 @@ internal sealed class ComparisonView(WatchedPage view)
     /// <summary>Matches while the next experiment can start.</summary>
     public ILocator Idle => Page.Locator("#run[aria-pressed=false]:enabled");
 
+    /// <summary>Matches once an experiment has a conclusion and its fault has ended.</summary>
+    public ILocator Next => Page.Locator("#next:not([hidden])");
+
     public ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = name, Exact = true });
 
     public async Task GoAsync(string address)
@@ -49,32 +52,33 @@ internal sealed class ComparisonView(WatchedPage view)
     /// <summary>Returns the text that overlaps other text or a plot, or is cut off.</summary>
     public Task<string[]> LayoutProblemsAsync() => Page.EvaluateAsync<string[]>(Layout);
 
-    /// <summary>
-    /// Selects an experiment, enters a prediction of 3 s for each cluster, and waits until the page shows that it runs. Selects a
-    /// duration, if one is given.
-    /// </summary>
+    /// <summary>Selects an experiment and optionally its duration, and waits until the page shows that it runs.</summary>
     public async Task RunAsync(string key, int? seconds = null)
     {
         await SelectAsync(key);
         if (seconds is not null)
         {
-            await Page.Locator($"#seconds input[value='{seconds}'] + span").ClickAsync();
+            await SelectDurationAsync(seconds.Value);
         }
 
-        await Automatic.Locator("input").FillAsync("3");
-        await Approval.Locator("input").FillAsync("3");
         await StartAsync();
+    }
+
+    public async Task SelectDurationAsync(int seconds)
+    {
+        await Page.Locator($"#seconds [value='{seconds}']").ClickAsync();
+        await Expect(Page.Locator("#seconds [aria-current=true]")).ToHaveTextAsync($"{seconds} s");
     }
 
     /// <summary>Makes each fault last until the test ends it, however slow the machine is.</summary>
     public Task HoldFaultsAsync() => Page.RouteAsync("**/faults/*", route => route.ContinueAsync(new RouteContinueOptions
     {
-        PostData = Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":\d+", @"""seconds"":600")),
+        PostData = Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":(\d+|null)", @"""seconds"":600")),
     }));
 
     public async Task SelectAsync(string key)
     {
-        var fault = FaultCatalog.All.Append(Surprise.Info).Single(fault => fault.Key == key);
+        var fault = LessonPath.Find(key)!;
         await (fault.Label is { } label
             ? Page.Locator("#faults").GetByText(label).ClickAsync()
             : Page.Locator("#more").SelectOptionAsync(key));
@@ -82,15 +86,18 @@ internal sealed class ComparisonView(WatchedPage view)
         {
             await Page.Locator("#variants").GetByText(variant).ClickAsync();
         }
+
+        await Expect(Page.Locator("#question")).ToHaveTextAsync(fault.Asks);
+        await Expect(Page.Locator("#run")).ToHaveTextAsync("Run");
     }
 
     /// <summary>Runs the selected experiment, and waits until the page shows that it runs.</summary>
     public async Task StartAsync()
     {
-        // On a busy machine, a cluster can lose its leader just before the click, and the server then rejects the experiment.
+        // On a busy machine, a cluster can lose its leader or a member just before the click, and the server then rejects the experiment.
         // The hint disappears after a while, and a disabled button causes none, so an open request also counts as a rejection.
         var result = Automatic.Locator(".result:visible, .countdown:visible");
-        var rejected = Page.Locator("#hint", new() { HasText = "has no leader" }).Or(Page.Locator(".request .approve:enabled:visible"));
+        var rejected = Page.Locator("#hint", new() { HasText = "Run waits" }).Or(Page.Locator(".request .approve:enabled:visible"));
         do
         {
             await ApproveUntilAsync(Idle.Or(result).First);

@@ -18,7 +18,7 @@ internal static class RecordedLesson
     /// <summary>If set, names the directory to which <see cref="Save"/> writes a new recording.</summary>
     private const string DirectoryVariable = "FAILOVER_TEST_RECORDINGS";
 
-    /// <summary>Returns the snapshots of twelve experiments, by name and in order.</summary>
+    /// <summary>Returns the projector's snapshots, by name and in order. The property <c>phone</c> of each has a phone's state.</summary>
     public static JsonObject Load()
     {
         using var file = typeof(RecordedLesson).Assembly.GetManifestResourceStream(FileName)!;
@@ -45,11 +45,7 @@ internal static class RecordedLesson
             list[2]!["mode"] = "limits";
         }
 
-        if (copy["phones"]?["question"]?["guesses"] is { } guesses)
-        {
-            guesses["limits"] = guesses["approval"]!.DeepClone();
-        }
-
+        copy["question"]!["guesses"]!["limits"] = copy["question"]!["guesses"]!["approval"]!.DeepClone();
         copy["columns"]![2]!["title"] = "Automatic within limits";
         return copy;
     }
@@ -70,7 +66,7 @@ internal static class RecordedLesson
 
     private static RouteFulfillOptions Respond(string name) => name switch
     {
-        "faults" => new() { Body = JsonSerializer.Serialize(FaultCatalog.All.Append(Surprise.Info), JsonSerializerOptions.Web) },
+        "faults" => new() { Body = JsonSerializer.Serialize(LessonPath.All, JsonSerializerOptions.Web) },
         _ when name.StartsWith("questions/", StringComparison.Ordinal) => new() { Status = 204 },
         "phones.svg" => new() { ContentType = "image/svg+xml", Body = Comparison.Phones.QrCode.Draw(Address, "1234") },
         _ => new()

@@ -54,7 +54,7 @@ public sealed class ColumnTests
         List<bool> runs = [];
         while (runs.Count < 10)
         {
-            var (done, late) = (column.Done, column.TotalLateWrites.Accepted);
+            var (done, late) = (column.Done, column.LateWrites.Accepted);
             await Eventually.TrueAsync(() => column.Done > done + 5 && column.Leader is not null && column.State.IsHealthy);
             var old = column.Leader!;
 
@@ -63,7 +63,7 @@ public sealed class ColumnTests
             var (resumed, vacancy) = (BootClock.NowNanoseconds, column.Ledger.Vacancies(old.Began, long.MaxValue)[^1]);
             var progress = column.Work.DoneBetween(vacancy.Until, resumed);
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
-            runs.Add(vacancy.ByAnother && (isInWrite ? progress == 0 : column.TotalLateWrites.Accepted > late));
+            runs.Add(vacancy.ByAnother && (isInWrite ? progress == 0 : column.LateWrites.Accepted > late));
         }
 
         TestContext.Current.SendDiagnosticMessage($"in a write: {isInWrite}; intended outcomes: {runs.Count(run => run)} of 10");

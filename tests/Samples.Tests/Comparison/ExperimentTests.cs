@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Faults;
@@ -13,6 +14,8 @@ namespace Samples.Tests.Comparison;
 /// <summary>What the page and the report show of an experiment. The clusters are not started; the tests supply their records.</summary>
 public sealed class ExperimentTests : IAsyncDisposable
 {
+    private static readonly Dictionary<string, double> NoPredictions = [];
+
     private readonly Column _automatic = new(PromotionMode.Automatic, new Workload(1, 1));
     private readonly Column _approval = new(PromotionMode.Approval, new Workload(1, 1));
     private readonly Stage _stage;
@@ -25,31 +28,54 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     [Fact]
-    public void Each_experiment_has_its_own_late_writes_and_its_state_of_the_fence()
+    public void Each_fencing_experiment_has_its_own_late_writes_and_a_plain_freeze_shows_none()
     {
-        _stage.Experiments.SetFence(isOn: false);
-        Run(FaultKind.HangLeader, from: 10, until: 15);
-        _automatic.TotalLateWrites = new LateWrites(Accepted: 1, Rejected: 0);
-        _stage.Experiments.SetFence(isOn: true);
-        Run(FaultKind.HangLeader, from: 20, until: 25);
-        _automatic.TotalLateWrites = new LateWrites(Accepted: 1, Rejected: 1);
+        Run(FaultKind.HangLeader, from: 2, until: 7);
+        _automatic.LateWrites = new LateWrites(Accepted: 0, Rejected: 1);
+        Run(LessonPath.WithoutFence, from: 10, until: 15);
+        _automatic.LateWrites = new LateWrites(Accepted: 1, Rejected: 1);
+        Run(LessonPath.WithFence, from: 20, until: 25);
+        _automatic.LateWrites = new LateWrites(Accepted: 1, Rejected: 2);
 
-        // Preparing the next experiment does not change the finished one.
-        _stage.Experiments.SetFence(isOn: false);
+        var results = At(30).Results;
 
-        Assert.Equal(
-            [(false, new LateWrites(1, 0)), (true, new LateWrites(0, 1))],
-            At(30).Results.Select(result => (result.HasFence, result.Modes[0].LateWrites)));
+        Assert.Equal([default, new LateWrites(1, 0), new LateWrites(0, 1)], results.Select(result => result.Modes[0].LateWrites));
+        Assert.Contains("done twice", results[1].Conclusion, StringComparison.Ordinal);
+        Assert.Contains("rejected", results[2].Conclusion, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Turning_the_fence_off_during_a_fault_marks_its_result()
+    public void Next_follows_the_path_to_the_report_and_resumes_it_after_a_detour()
     {
-        Begin(FaultKind.HangLeader, at: 10);
-        _stage.Experiments.SetFence(isOn: false);
-        _stage.Experiments.SetFence(isOn: true);
+        List<string> keys = [];
+        for (var at = 10; At(at).Next is { } key; at += 20)
+        {
+            keys.Add(key);
+            var step = LessonPath.Find(key)!;
+            Begin(step == Surprise.Info ? FaultCatalog.Of(FaultKind.CutLeader) : step, at, isSurprise: step == Surprise.Info);
+            Run(FaultKind.SlowLinks, from: at + 10, until: at + 11);
+        }
 
-        Assert.False(At(11).Results[0].HasFence);
+        Assert.Equal(["kill-leader", "hang-leader", "fence-off", "fence-on", "cut-leader", "hang-coordinator", "surprise"], keys);
+        Assert.Empty(FaultCatalog.All.Except(LessonPath.All));
+        Assert.Equal(LessonPath.Steps, LessonPath.All.Where(fault => fault.IsInLesson));
+    }
+
+    [Fact]
+    public void Run_waits_until_a_restarted_member_has_rejoined()
+    {
+        const string Obstacle = "Run waits until n2 has rejoined the Operator-approved cluster.";
+        Report(_automatic, "n1", "n2", "n3");
+        Report(_approval, "n1", "n3");
+
+        Assert.Equal(Obstacle, At(10).Obstacle);
+        Assert.Equal(Obstacle, _stage.Inject(LessonPath.Steps[0], isSurprise: false, TimeSpan.FromSeconds(1), NoPredictions));
+
+        Report(_approval, "n1", "n2", "n3");
+        Assert.Null(At(10).Obstacle);
+
+        _approval.Ledger.Exited(LifeOf("n1", 1), Time(11));
+        Assert.Equal("Run waits until the Operator-approved cluster has a leader.", At(12).Obstacle);
     }
 
     [Theory]
@@ -72,13 +98,13 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_freeze_and_a_partition_look_the_same_until_the_class_has_decided()
+    public async Task A_short_freeze_and_a_long_partition_look_the_same_until_the_class_has_decided()
     {
         await using var other = new ExperimentTests();
 
         // A frozen leader stops at once, and a partitioned one works until its lease expires.
-        var frozen = Surprise(FaultKind.HangLeader, "frozen", stopsAt: 10.1);
-        var partitioned = other.Surprise(FaultKind.CutLeader, "partitioned", stopsAt: 12.5);
+        var frozen = RunSurprise(FaultKind.HangLeader, "frozen", stopsAt: 10.1);
+        var partitioned = other.RunSurprise(FaultKind.CutLeader, "partitioned", stopsAt: 12.5, seconds: 48);
 
         Assert.Equal(frozen, partitioned);
         Assert.Equal([true, false], At(15).Columns.Select(column => column.IsCovered));
@@ -88,14 +114,14 @@ public sealed class ExperimentTests : IAsyncDisposable
     [Fact]
     public void A_surprise_stays_hidden_after_its_fault_has_ended_and_is_revealed_by_the_decision()
     {
-        Surprise(FaultKind.HangLeader, "frozen", stopsAt: 10.1);
+        RunSurprise(FaultKind.HangLeader, "frozen", stopsAt: 10.1);
         _stage.Experiments.End(isEarly: false, Time(25));
         Assert.Equal("Surprise", At(26).Results[0].Title);
 
         Lead(_approval, "n2", term: 2, at: 27);
 
         var snapshot = At(28);
-        Assert.Equal("Freeze the leader", snapshot.Results[0].Title);
+        Assert.Equal("Surprise: Freeze the leader, 15\u00a0s", snapshot.Results[0].Title);
         Assert.Equal(new Verdict(IsRight: null, "Right if it is away for 30 s"), snapshot.Results[0].Modes[1].Verdict);
         Assert.DoesNotContain(snapshot.Columns, column => column.IsCovered);
     }
@@ -119,66 +145,74 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     [Fact]
-    public void A_fencing_experiment_without_a_late_write_is_marked()
+    public void A_fencing_experiment_without_a_late_write_asks_for_another_run()
     {
-        Run(FaultKind.HangLeader, from: 10, until: 15);
-        _stage.Experiments.SetFence(isOn: false);
-        Run(FaultKind.HangLeader, from: 20, until: 25);
-        Assert.False(At(25.5).Results[1].LacksLateWrite);
-        _stage.Experiments.SetFence(isOn: true);
-        Run(FaultKind.HangLeader, from: 30, until: 35);
-        Run(FaultKind.HangLeader, from: 40, until: 45);
-        _automatic.TotalLateWrites = new LateWrites(Accepted: 0, Rejected: 1);
+        Run(LessonPath.WithoutFence, from: 20, until: 25);
 
-        Assert.Equal([false, true, true, false], At(50).Results.Select(result => result.LacksLateWrite));
+        Assert.Null(At(25.5).Results[0].Conclusion);
+        Assert.StartsWith("No late write occurred", At(27).Results[0].Conclusion, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Predictions_can_be_changed_until_the_experiment_starts_and_are_scored_when_it_has_ended()
+    public void Predictions_can_be_changed_but_only_for_the_selected_experiment()
     {
         Assert.True(_stage.TryPredict("kill-leader", "one", "automatic", Guess.None));
         Assert.True(_stage.TryPredict("kill-leader", "one", "automatic", Guess.UnderOneSecond));
         Assert.True(_stage.TryPredict("kill-leader", "other", "automatic", Guess.OverFiveSeconds));
         Assert.False(_stage.TryPredict("hang-leader", "one", "automatic", Guess.None));
+        Assert.False(_stage.TryAnswer("kill-leader", "one", isYes: true));
 
-        _stage.Experiments.Begin(FaultCatalog.All[0], isSurprise: false, 12, new Dictionary<string, double>(), Time(10), _stage.Question);
-        Replace(_automatic, from: 10, until: 10.2);
-        Assert.Null(At(11).Results[0].Modes[0].Guesses);
-        _stage.Experiments.End(isEarly: false, Time(22));
-
-        Assert.Equal([new Guesses(Right: 1, All: 2), new Guesses(0, 0)], At(23).Results[0].Modes.Select(mode => mode.Guesses));
+        Assert.Equal([0, 1, 0, 1], At(5).Question.Guesses["automatic"]);
+        Assert.DoesNotContain("\"one\"", JsonSerializer.Serialize(At(5)), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Yes_or_no_predictions_are_scored_by_what_happened_and_the_totals_outlast_a_reset()
+    public void A_phone_shows_its_answer_beside_the_outcome_of_the_latest_run()
     {
-        foreach (var (at, seconds) in new[] { (10, 15), (100, 60) })
-        {
-            _stage.Ask(FaultCatalog.Of(FaultKind.HangLeader), seconds);
-            Assert.True(_stage.TryAnswer("hang-leader", "one", isYes: true));
-            Assert.False(_stage.TryPredict("hang-leader", "one", "automatic", Guess.None));
-            _stage.Experiments.Begin(_stage.Question!.Fault, false, seconds, new Dictionary<string, double>(), Time(at), _stage.Question);
-            Replace(_automatic, from: at, until: at + 3);
-            Assert.Null(At(at + 4).Results[^1].Conclusion);
-            _stage.Experiments.End(isEarly: false, Time(at + seconds));
-        }
+        var freeze = FaultCatalog.Of(FaultKind.HangLeader);
+        _stage.Ask(freeze, seconds: null);
+        Assert.True(_stage.TryAnswer("hang-leader", "one", isYes: true));
+        var question = _stage.Question.Close(freeze, 15);
+        Run(freeze, from: 10, until: 25);
+        Replace(_automatic, from: 10, until: 13);
 
-        Assert.Equal([new Guesses(0, 1), new Guesses(1, 1)], At(200).Results.Select(result => result.Guesses));
-        Assert.DoesNotContain("\"one\"", JsonSerializer.Serialize(At(200)), StringComparison.Ordinal);
-        Assert.True(await _stage.TryStartOverAsync(TestContext.Current.CancellationToken));
-        Assert.Equal(new Guesses(Right: 1, All: 2), Predictions.TotalOf(_stage, "one"));
+        var phone = PhoneAt(30, question);
+        Assert.Equal((true, At(30).Results[0].Conclusion), ((bool)phone["own"]!["isYes"]!, (string?)phone["lesson"]!["conclusion"]));
+
+        Begin(freeze, at: 40);
+        var again = PhoneAt(41, question.Close(freeze, 15));
+        Assert.Equal((true, null), ((bool)again["own"]!["isYes"]!, (string?)again["lesson"]!["conclusion"]));
+
+        var longer = PhoneAt(60, question.Select(freeze, 60));
+        Assert.Equal(("Freeze the leader, 60\u00a0s", true), ((string)longer["lesson"]!["title"]!, (bool)longer["lesson"]!["isOpen"]!));
+        Assert.Null(longer["own"]!["isYes"]);
+    }
+
+    [Fact]
+    public void A_phone_shows_the_outcome_of_a_request_only_during_its_experiment()
+    {
+        var closed = _stage.Question with { IsOpen = false };
+        Run(FaultKind.KillLeader, from: 10, until: 22);
+        Replace(_approval, from: 10, until: 15);
+        _approval.State.Update([Parse("""{ "elections": [{ "request": { "number": 1, "revision": 1 } }] }""")], Time(11));
+        _approval.State.Update([Parse("""{ "elections": [] }""")], Time(15));
+        Assert.Equal("n2", (string?)PhoneAt(25, closed)["lesson"]!["columns"]![1]!["last"]!["member"]);
+
+        Begin(FaultKind.HangCoordinator, at: 30);
+
+        Assert.Null(PhoneAt(31, closed)["lesson"]!["columns"]![1]!["last"]);
     }
 
     [Theory]
-    [InlineData(12, false)]
-    [InlineData(14, true)]
-    public void Two_leaders_are_reported_only_if_the_old_one_acted_after_its_successor_began(double lastAct, bool answer)
+    [InlineData(12, "No.")]
+    [InlineData(14, "Two leaders overlapped.")]
+    public void Two_leaders_are_reported_only_if_the_old_one_acted_after_its_successor_began(double lastAct, string answer)
     {
         Run(FaultKind.CutLeader, from: 10, until: 15);
         _automatic.Ledger.Add([Line(RecordKind.Act, "n1", term: 1, lastAct)]);
         Replace(_automatic, from: 12.5, until: 13);
 
-        Assert.Equal(answer, At(20).Results[0].Answer);
+        Assert.StartsWith(answer, At(20).Results[0].Conclusion, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -190,10 +224,7 @@ public sealed class ExperimentTests : IAsyncDisposable
     {
         Run(FaultCatalog.All.Single(info => info.Key == fault).Kind, from: 10, until: 10.1);
 
-        var conclusion = At(20).Results[0].Conclusion!;
-
-        Assert.Null(conclusion.Answer);
-        Assert.Contains("Run it again", conclusion.Text, StringComparison.Ordinal);
+        Assert.StartsWith("The fault ended before it had any effect.", At(20).Results[0].Conclusion, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -224,7 +255,7 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     [Fact]
-    public void The_report_compares_seconds_shows_who_was_right_and_excludes_disturbed_results()
+    public void The_report_compares_seconds_shows_who_was_right_and_excludes_disturbed_results_and_a_lost_majority()
     {
         Begin(FaultKind.KillLeader, at: 10, isSurprise: true);
         Replace(_automatic, from: 10, until: 10.5);
@@ -232,14 +263,16 @@ public sealed class ExperimentTests : IAsyncDisposable
         _stage.Experiments.End(isEarly: false, Time(25));
         Run(FaultKind.KillCoordinator, from: 100, until: 106);
         Replace(_approval, from: 101, until: 105);
+        Run(FaultKind.LoseMajority, from: 120, until: 128);
+        Replace(_approval, from: 122, until: 129);
 
-        var today = _stage.Experiments.Results(votes: [], Time(110));
+        var today = _stage.Experiments.Results(votes: [], Time(140));
         var report = ReportPage.WithClass(PageFiles.Read("report/finished.html"), "", today, reactions: []);
 
         string[] inOrder =
         [
-            "<b>72 s</b>", "right in 1 of 1 surprise", "<b>0.5 s</b>", "<svg", "Surprise: Kill the leader", "Right: it had crashed",
-            "Disturbed, not in the totals",
+            "<b>72 s</b>", "<b>0.5 s</b>", "<svg", "Surprise: Kill the leader", "Right: it had crashed",
+            "Not in the totals: disturbed", "Not in the totals: no operator can affect it",
         ];
         var positions = inOrder.Select(text => report.IndexOf(text, StringComparison.Ordinal)).ToArray();
         Assert.DoesNotContain(-1, positions);
@@ -278,9 +311,9 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     /// <summary>Runs a surprise until the class must decide, and returns the snapshot that the page receives.</summary>
-    private string Surprise(FaultKind fault, string note, double stopsAt)
+    private string RunSurprise(FaultKind fault, string note, double stopsAt, double seconds = 15)
     {
-        Begin(fault, at: 10, isSurprise: true);
+        _stage.Experiments.Begin(FaultCatalog.Of(fault), isSurprise: true, seconds, NoPredictions, Time(10));
         foreach (var column in _stage.Columns)
         {
             column.Note("n1", note);
@@ -293,18 +326,37 @@ public sealed class ExperimentTests : IAsyncDisposable
         }
 
         Lead(_automatic, "n2", term: 2, at: 13);
-        _approval.State.Update([JsonSerializer.Deserialize<JsonElement>("""{ "elections": [{ "term": 1 }] }""")], Time(13));
-        return JsonSerializer.Serialize(At(15));
+        _approval.State.Update([Parse("""{ "elections": [{ "term": 1 }] }""")], Time(13));
+        return JsonSerializer.Serialize(At(15)) + PhoneAt(15, new Question(Surprise.Info).Close(Surprise.Info, seconds));
     }
 
-    private void Begin(FaultKind fault, double at, bool isSurprise = false) =>
-        _stage.Experiments.Begin(FaultCatalog.Of(fault), isSurprise, seconds: 15, new Dictionary<string, double>(), Time(at));
+    private static JsonElement Parse(string json) => JsonSerializer.Deserialize<JsonElement>(json);
 
-    private void Run(FaultKind fault, double from, double until)
+    /// <summary>Lets the given members report that n1 leads.</summary>
+    private static void Report(Column column, params string[] members) => column.State.Update(
+        [
+            .. members.Select(member => Parse($$"""
+                { "member": "{{member}}", "hasSession": true, "coordinator": "n3", "members": [],
+                  "elections": [{ "term": 1, "leader": { "member": "n1" } }] }
+                """)),
+        ],
+        Time(1));
+
+    private void Begin(FaultKind fault, double at, bool isSurprise = false) => Begin(FaultCatalog.Of(fault), at, isSurprise);
+
+    private void Begin(FaultInfo fault, double at, bool isSurprise = false) =>
+        _stage.Experiments.Begin(fault, isSurprise, seconds: 15, NoPredictions, Time(at));
+
+    private void Run(FaultKind fault, double from, double until) => Run(FaultCatalog.Of(fault), from, until);
+
+    private void Run(FaultInfo fault, double from, double until)
     {
         Begin(fault, from);
         _stage.Experiments.End(isEarly: false, Time(until));
     }
 
-    private Snapshot At(double seconds) => Snapshot.Of(_stage, Time(seconds));
+    private Snapshot At(double seconds) => Snapshot.Of(_stage, _stage.Question, Time(seconds));
+
+    private JsonNode PhoneAt(double seconds, Question question) =>
+        JsonNode.Parse(new PhoneView(_stage, new Classroom(), question, At(seconds), Time(seconds)).ToJson("one"))!;
 }

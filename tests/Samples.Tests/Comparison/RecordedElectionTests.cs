@@ -24,6 +24,15 @@ public sealed class RecordedElectionTests
     public void The_replay_of_an_unusual_election_obeys_the_rules(int line) =>
         Check(JsonSerializer.Deserialize<MemberEvent[]>(Recorded[line - 1])!);
 
+    [Theory]
+    [InlineData(2, "n2 and n1 asked for votes at once, with equal logs. Failover breaks such a tie by name. In textbook Raft")]
+    [InlineData(7, "n3 and n1 asked for votes at once, with equal logs.")]
+    [InlineData(3, "n1 was a candidate too, but the request of n3 reached it first.")]
+    [InlineData(6, "n3 had asked for votes too, but its round failed.")]
+    [InlineData(4, "Its turn came first")]
+    public void The_last_step_gives_the_true_reason_for_the_victory(int line, string reason) => Assert.StartsWith(
+        reason, Build(JsonSerializer.Deserialize<MemberEvent[]>(Recorded[line - 1])!)!.Frames[^1].Text, StringComparison.Ordinal);
+
     /// <summary>If <c>FAILOVER_TEST_RECORDINGS</c> names a directory, this also writes each election to a file there.</summary>
     [MoreFact]
     public async Task The_replays_of_100_elections_obey_the_rules_on_an_idle_and_a_busy_machine()

@@ -14,6 +14,9 @@ internal static class ReplayRules
         Assert.InRange(replay.Frames.Count, 1, MaxSteps);
         CheckVotes(replay, events);
         CheckMembers(replay);
+        CheckPendingTerms(replay);
+        CheckWinningRound(replay);
+        CheckSkippedTimers(replay);
         CheckConclusion(replay);
     }
 
@@ -60,7 +63,7 @@ internal static class ReplayRules
 
             // A voter never appears to be ahead of the candidate that it votes for.
             var (voter, candidate) = (frame.Nodes.Single(node => node.Name == vote.From), frame.Nodes.Single(node => node.Name == vote.To));
-            Assert.Equal(votes.RaftTerm, candidate.PendingTerm);
+            Assert.Equal(votes.RaftTerm, candidate.PendingTerm ?? candidate.RaftTerm);
             if (voter.Log is { } own && candidate.Log is { } other)
             {
                 Assert.True((other.RaftTerm, other.Index).CompareTo((own.RaftTerm, own.Index)) >= 0, frame.Title);
@@ -73,16 +76,33 @@ internal static class ReplayRules
         }
     }
 
+    /// <summary>A pending Raft term is higher than the stored one.</summary>
+    private static void CheckPendingTerms(Replay replay) =>
+        Assert.DoesNotContain(replay.Frames.SelectMany(frame => frame.Nodes), node => node.PendingTerm <= node.RaftTerm);
+
+    /// <summary>No summary of failed rounds interrupts the winning one.</summary>
+    private static void CheckWinningRound(Replay replay) => Assert.All(
+        replay.Frames.SkipWhile(frame => frame.Round != replay.Frames[^1].Round),
+        frame => Assert.DoesNotMatch("more rounds? fail", frame.Title));
+
+    /// <summary>A member that detects a crash before its timer has expired is shown to skip the timer.</summary>
+    private static void CheckSkippedTimers(Replay replay)
+    {
+        var detections = replay.Frames.TakeWhile(frame => frame.Round == 0)
+            .Where(frame => frame.Title.Contains("detects the crash", StringComparison.Ordinal));
+        Assert.All(detections, frame => Assert.True(frame.Nodes.Single(node => node.Name == frame.Actor).SkipsTimer));
+    }
+
     private static void CheckConclusion(Replay replay)
     {
         var titles = string.Join('\n', replay.Frames.Select(frame => frame.Title));
         var conclusion = Conclusion.OfCrash([replay]);
-        if (conclusion.Text.Contains("skipped the timer and the pre-vote", StringComparison.Ordinal))
+        if (conclusion.Contains("skipped the timer and the pre-vote", StringComparison.Ordinal))
         {
             Assert.DoesNotMatch("The timer of|would you vote", titles);
         }
 
-        if (conclusion.Answer == false)
+        if (conclusion.StartsWith("No.", StringComparison.Ordinal))
         {
             Assert.DoesNotMatch("^(?:(?!detects the crash).)*The timer of", titles.Replace('\n', ' '));
         }

@@ -37,7 +37,7 @@ public sealed class ReplayTests
         Assert.Contains("The log of n3 has an entry that n2 lacks", replay.Frames[4].Text, StringComparison.Ordinal);
         Assert.StartsWith("It asked in round 2", replay.Frames[^1].Text, StringComparison.Ordinal);
         Assert.Equal([3, 4, 4], replay.Frames[^1].Nodes.Select(node => node.RaftTerm));
-        Assert.All(replay.Frames, frame => Assert.Equal(("n3", 7), (frame.Leader, frame.Term)));
+        Assert.All(replay.Frames, frame => Assert.Equal("n3", frame.Leader));
     }
 
     [Fact]
@@ -62,6 +62,22 @@ public sealed class ReplayTests
         Assert.Equal(["n3"], frames.Single(frame => frame.Phase == "No majority").Votes!.Denied);
         Assert.Equal(["n3", "n2"], frames[^1].Votes!.Granted);
         Assert.Equal(["follower", "coordinator"], frames[^1].Nodes.Skip(1).Select(node => node.Role));
+    }
+
+    [Fact]
+    public void A_tie_between_unequal_logs_is_not_attributed_to_the_name()
+    {
+        Fault("n1", "frozen");
+        foreach (var (member, lastIndex) in new[] { ("n2", 11), ("n3", 12) })
+        {
+            Log(member, RaftStep.State, $"RaftTerm=3 LastIndex={lastIndex} LastTerm=3");
+            Log(member, RaftStep.CampaignBegan, "Attempt=1 Trigger=Timeout");
+        }
+
+        Log("n2", RaftStep.RoundBegan, "Round=Vote");
+        Win("n3", "n2");
+
+        Assert.Contains("the better log broke the tie", Build()!.Frames[^1].Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -2,7 +2,7 @@
 import { element } from './plot.js';
 import { replace } from './words.js';
 
-const WIDTH = 316, HEIGHT = 168, GAP = 12, RING = 28, ENTRIES = 4;
+const WIDTH = 316, HEIGHT = 168, GAP = 12, ENTRIES = 3, LEFT = -WIDTH / 2 + 16, DETAIL_Y = 50;
 const PLACES = [[430, 104], [162, 332], [698, 332]];
 
 // Where an arrow touches a member, by the index of that member and of the other one.
@@ -23,43 +23,41 @@ const pill = (x, y, width, height, text) => [
   element('text', { x, y, 'text-anchor': 'middle' }, text),
 ];
 
-/** Draws an election timer as an arc that shrinks. All arcs have one scale, so a shorter arc expires sooner. */
-function timerOf({ remainingMs }, longestMs) {
-  const length = 2 * Math.PI * RING;
-  return svgGroup(
-    { class: 'timer', transform: `translate(${WIDTH / 2 - RING - 14} -1)` },
-    element('circle', { r: RING }),
-    element('circle', { class: 'left', r: RING, transform: 'rotate(-90)', 'stroke-dasharray': `${length * remainingMs / longestMs} ${length}` }),
-    element('text', { y: -7, 'text-anchor': 'middle' }, remainingMs),
-    element('text', { class: 'unit', y: 12, 'text-anchor': 'middle' }, 'ms'));
+/** Draws an election timer as a bar that shrinks. All bars have one scale, so a shorter bar expires sooner. */
+function timerOf({ timer, skipsTimer }, longestMs) {
+  const length = 170, row = { class: 'timer', transform: `translate(0 ${DETAIL_Y})` };
+  if (skipsTimer) return [svgGroup(row, element('text', { x: LEFT, y: 0 }, 'Timer skipped'))];
+  if (!timer) return [];
+  return [svgGroup(
+    row,
+    element('rect', { x: LEFT, y: -14, width: length, height: 28, rx: 5 }),
+    element('rect', { class: 'left', x: LEFT, y: -14, width: length * timer.remainingMs / longestMs, height: 28, rx: 5 }),
+    element('text', { x: -LEFT, y: 0, 'text-anchor': 'end' }, `${timer.remainingMs} ms`))];
 }
 
 /** Draws the end of a log. All rows end at the highest index in the cluster, so a missing entry is an empty box. */
-function logOf({ index, raftTerm }, highest, left) {
+function logOf({ index }, highest) {
   const first = Math.max(1, highest - ENTRIES + 1), boxes = [];
   for (let number = first; number <= highest; number++) {
-    const x = left + 40 + 42 * (number - first);
-    boxes.push(element('rect', { class: number <= index ? 'entry' : 'missing', x, y: -14, width: 39, height: 28, rx: 4 }));
-    if (number <= index) boxes.push(element('text', { class: 'index', x: x + 19.5, y: 0, 'text-anchor': 'middle' }, number));
+    const x = LEFT + 68 + 73 * (number - first);
+    boxes.push(element('rect', { class: number <= index ? 'entry' : 'missing', x, y: -20, width: 68, height: 40, rx: 5 }));
+    if (number <= index) boxes.push(element('text', { x: x + 34, y: 0, 'text-anchor': 'middle' }, number));
   }
-  return svgGroup(
-    { class: 'log', transform: `translate(0 ${HEIGHT / 2 - 26})` },
-    element('text', { x: left, y: 0 }, 'Log'), ...boxes, element('text', { x: -left, y: 0, 'text-anchor': 'end' }, `term ${raftTerm}`));
+  return svgGroup({ class: 'log', transform: `translate(0 ${DETAIL_Y})` }, element('text', { x: LEFT, y: 0 }, 'Log'), ...boxes);
 }
 
-function member({ name, role, raftTerm, pendingTerm, fault, note, timer, log }, [x, y], { actor, leader, nodes }) {
-  const longestMs = Math.max(1, ...nodes.map(node => node.timer?.timeoutMs ?? 0)), highest = Math.max(...nodes.map(node => node.log?.index ?? 0));
-  const left = -WIDTH / 2 + 16, state = fault ?? role;
+function member(node, [x, y], { actor, leader, nodes, showsTimers, showsLogs }) {
+  const { name, role, fault, note, log } = node, state = fault ?? role;
+  const longestMs = Math.max(1, ...nodes.map(other => other.timer?.timeoutMs ?? 0)), highest = Math.max(...nodes.map(other => other.log?.index ?? 0));
   return svgGroup(
     { class: `node ${fault ? 'failed' : role}${name === actor ? ' acts' : ''}`, 'data-member': name, transform: `translate(${x} ${y})` },
     element('rect', { class: 'box', x: -WIDTH / 2, y: -HEIGHT / 2, width: WIDTH, height: HEIGHT, rx: 16 }),
-    element('text', { class: 'member', x: left, y: -50 }, name),
-    element('text', { class: 'role', x: -left, y: -50, 'text-anchor': 'end' }, state[0].toUpperCase() + state.slice(1)),
-    element('text', { class: 'raft-term', x: left, y: -13 }, `Raft term ${raftTerm}${pendingTerm ? ` → ${pendingTerm}` : ''}`),
-    element('text', { class: 'note', x: left, y: 17 }, note),
-    ...timer ? [timerOf(timer, longestMs)] : [],
-    ...log ? [logOf(log, highest, left)] : [],
-    ...name === leader ? [svgGroup({ class: 'leads' }, ...pill(0, -HEIGHT / 2 - 2, 236, 32, 'Application’s leader'))] : []);
+    element('text', { class: 'member', x: LEFT, y: -44 }, name),
+    element('text', { class: 'role', x: -LEFT, y: -44, 'text-anchor': 'end' }, state[0].toUpperCase() + state.slice(1)),
+    element('text', { class: 'note', x: LEFT, y: 1 }, note),
+    ...showsTimers && !fault && role !== 'coordinator' ? timerOf(node, longestMs) : [],
+    ...showsLogs && log ? [logOf(log, highest)] : [],
+    ...name === leader ? [svgGroup({ class: 'leads' }, ...pill(0, -HEIGHT / 2 - 2, 280, 34, 'Application’s leader'))] : []);
 }
 
 function arrow({ from, to, kind, label }, nodes) {

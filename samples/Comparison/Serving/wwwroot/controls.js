@@ -4,25 +4,14 @@ import { faults, select } from './lesson.js';
 import { hint, openView } from './views.js';
 import { $, make, post, say } from './words.js';
 
-let shown = null, hasResult = false;
-
-// The state of the fence that was clicked, until the server confirms it.
-let pendingFence = null;
+let shown = null;
 
 async function run() {
   const predictions = readPredictions();
   if (!predictions) return;
-  const seconds = shown.hasChoice ? Number(document.querySelector('#seconds :checked').value) : shown.seconds;
-  const { error } = await post(`faults/${shown.key}`, { seconds, predictions });
+  const { error } = await post(`faults/${shown.key}`, { seconds: shown.seconds, predictions });
   hint(error ?? '');
   if (!error) clearPredictions();
-}
-
-async function switchFence() {
-  const isOn = pendingFence = $('fence').checked;
-  const { error } = await post('fence', { isOn });
-  if (error) pendingFence = null;
-  hint(error ?? (isOn ? 'The fence is on again.' : 'Freeze the leader to see a task done twice.'));
 }
 
 async function startOver() {
@@ -53,27 +42,21 @@ export function loadControls() {
     if ($('run').getAttribute('aria-pressed') === 'true') post('end-fault', {});
     else run();
   });
-  $('seconds').addEventListener('change', () => { if (!hasResult) select(shown.key); });
-  $('fence').addEventListener('input', switchFence);
+  for (const button of $('seconds').children) button.addEventListener('click', () => select(shown.key, Number(button.value)));
   $('over').addEventListener('click', startOver);
 }
 
-export function showControls({ playing, waitsFor, undecided, hasFence }, { fault, result }) {
-  shown = fault;
-  hasResult = !!result;
+export function showControls({ playing, waitsFor, obstacle, question }, { fault, result }) {
+  shown = question;
   const isPlaying = playing !== null, isLocked = isPlaying || waitsFor !== null;
-  if (hasFence === pendingFence) pendingFence = null;
-  $('fence').checked = pendingFence ?? hasFence;
-  $('fence').disabled = waitsFor !== null;
+  for (const button of $('seconds').children) button.setAttribute('aria-current', Number(button.value) === question.seconds);
   for (const button of $('faults').children) button.setAttribute('aria-current', button.textContent === fault.label);
   for (const button of $('variants').children) button.setAttribute('aria-current', button.value === fault.key);
   $('more').setAttribute('aria-current', !fault.isInLesson);
-  for (const control of [...$('faults').children, ...$('variants').children, $('more'), $('over'), ...$('seconds').querySelectorAll('input')]) control.disabled = isLocked;
+  for (const control of [...$('faults').children, ...$('variants').children, $('more'), $('over'), ...$('seconds').children]) control.disabled = isLocked;
   $('seconds').hidden = !fault.hasChoice;
   $('variants').hidden = !fault.variant;
-
-  // A cluster without a leader cannot lose one, but it can still be restarted.
-  $('run').disabled = !isPlaying && (isLocked || (undecided !== null && fault.key !== 'restart-all'));
+  $('run').disabled = !isPlaying && (isLocked || obstacle !== null);
   $('run').setAttribute('aria-pressed', isPlaying);
   say($('run'), isPlaying ? 'End fault' : result ? 'Run again' : 'Run');
 }

@@ -1,11 +1,11 @@
 // One lane per cluster: its state, its plot, and the prediction or result of the current experiment.
 import { draw, drawAxis, element, scaleOf } from './plot.js';
 import { figureOf, notesOf } from './results.js';
-import { $, guessNames, make, replace, say, seconds } from './words.js';
+import { $, group, guessNames, make, replace, say, seconds } from './words.js';
 
 const LIVE_SECONDS = 30, HISTORY_SECONDS = 90;
 const lanes = new Map();
-const inputs = () => [...lanes].map(([mode, lane]) => [mode, lane.querySelector('input')]);
+const inputs = () => [...lanes].map(([mode, lane]) => [mode, lane.querySelector('input')]).filter(([, input]) => input.offsetParent);
 
 /** Returns the predictions by mode, or null if one is invalid. */
 export function readPredictions() {
@@ -14,7 +14,7 @@ export function readPredictions() {
 }
 
 export function clearPredictions() {
-  for (const [, input] of inputs()) input.value = '';
+  for (const lane of lanes.values()) lane.querySelector('input').value = '';
 }
 
 function laneOf({ mode, title, says }) {
@@ -24,7 +24,7 @@ function laneOf({ mode, title, says }) {
     Object.assign(lane.querySelector('.title'), { textContent: title, title: says });
     lane.querySelector('.plot').dataset.mode = mode;
     lane.querySelector('input').setAttribute('aria-label', `${title}: predicted time without a leader, in seconds`);
-    $('scale').before(lane);
+    $('answers').before(lane);
     lanes.set(mode, lane);
   }
   return lanes.get(mode);
@@ -42,11 +42,20 @@ function showState(lane, { leader, term, isCovered, members }) {
 
 /** Shows how many phones have made each prediction. */
 function guessesOf(counts) {
-  const most = Math.max(...counts);
+  const most = Math.max(1, ...counts);
   return [make('p', 'Predicted time without a leader'), ...counts.flatMap((count, index) => {
     const bar = element('svg', { 'aria-hidden': 'true' });
     bar.append(element('rect', { width: `${100 * count / most}%`, height: '100%', rx: 3 }));
     return [make('span', guessNames[index]), bar, make('b', count)];
+  })];
+}
+
+/** Shows the phones' answers to a yes-or-no question as two bars. */
+function answersOf({ yes, no }) {
+  return [make('p', 'The class predicts'), ...[['Yes', yes], ['No', no]].map(([name, count]) => {
+    const share = 100 * count / Math.max(1, yes, no), bar = element('svg', { 'aria-hidden': 'true' });
+    bar.append(element('rect', { y: `${100 - share}%`, width: '100%', height: `${share}%`, rx: 6 }));
+    return group('div', '', make('b', count), bar, make('span', name));
   })];
 }
 
@@ -57,9 +66,9 @@ function showCountdown(part, { member, seconds: left, duration }) {
 }
 
 /** Shows one of four things: the teacher's prediction, those of the phones, the expiring lease, or the result. */
-function showResult(lane, column, { fault, result }, question) {
-  const counts = question?.key === fault.key ? question.guesses[column.mode] : undefined;
-  const shown = result ? column.countdown ? 'countdown' : 'result' : counts?.some(Boolean) ? 'guesses' : 'predict';
+function showResult(lane, column, { result }, { question, phones }) {
+  const counts = question.guesses[column.mode];
+  const shown = result ? column.countdown ? 'countdown' : 'result' : phones?.present || counts.some(Boolean) ? 'guesses' : 'predict';
   for (const part of lane.querySelector('.outcome').children) part.hidden = part.className !== shown;
   if (shown === 'guesses') replace(lane.querySelector('.guesses'), guessesOf(counts));
   if (shown === 'countdown') showCountdown(lane.querySelector('.countdown'), column.countdown);
@@ -83,8 +92,12 @@ export function showLanes(snapshot, focus) {
   const { fault, result } = focus;
   for (const column of snapshot.columns) {
     showState(laneOf(column), column);
-    showResult(laneOf(column), column, focus, snapshot.phones?.question);
+    showResult(laneOf(column), column, focus, snapshot);
   }
+  const asksYesOrNo = !result && fault.isYesOrNo;
+  $('lanes').classList.toggle('asking', asksYesOrNo);
+  $('answers').hidden = !asksYesOrNo || !snapshot.phones?.present;
+  replace($('answers'), answersOf(snapshot.question));
 
   // The plots are drawn last, because their size depends on the text around them.
   const axis = axisOf(snapshot, result);

@@ -28,25 +28,25 @@ function showLog({ columns }, isSecret) {
   while (lines.length > 1 && sheet.scrollHeight > sheet.clientHeight) lines.pop().hidden = true;
 }
 
-function warningOf({ hasFence, isBusy, unasked, columns }) {
+function warningOf({ isBusy, unasked, columns }) {
   if (columns.some(column => column.lost || column.recordedTwice)) return 'A task was lost or recorded twice. This is a bug: please report it.';
-  return [
-    !hasFence && 'No fence: the database accepts writes in any term.',
-    unasked ? `This machine is busy: ${count(unasked, 'leader')} lost without a fault.` : isBusy && 'This machine is busy, so timings are inaccurate.',
-  ].filter(Boolean).join(' ');
+  return unasked ? `This machine is busy: ${count(unasked, 'leader')} lost without a fault.` : isBusy && 'This machine is busy, so timings are inaccurate.';
 }
 
 function totalsOf({ columns }) {
   const sum = name => columns.reduce((total, column) => total + column[name], 0);
-  return `${count(sum('done'), 'task')} done, ${sum('lost')} lost, ${sum('recordedByReplaced')} done twice, ${count(sum('refusedWrites'), 'late write')} rejected`;
+  return `${count(sum('done'), 'task')} done, ${sum('lost')} lost`;
 }
 
 function showState(isSecret) {
-  const isWaiting = snapshot.columns.some(column => column.request || column.seat) && !['experiment', 'evidence'].includes(currentView());
+  const isOnExperiment = ['experiment', 'evidence'].includes(currentView());
+  const isWaiting = snapshot.columns.some(column => column.request || column.seat) && !isOnExperiment;
   const warning = isWaiting ? 'A cluster is waiting for a decision on the Experiment tab.' : snapshot.waitsFor ? '' : warningOf(snapshot);
+  const obstacle = isOnExperiment && snapshot.obstacle || '';
 
   // The rate at which the total grows would distinguish a freeze from a partition.
-  say($('state'), warning || (isSecret || snapshot.waitsFor ? '' : totalsOf(snapshot)));
+  say($('state'), warning || (isSecret || snapshot.waitsFor || obstacle ? '' : totalsOf(snapshot)));
+  say($('obstacle'), obstacle);
   $('state').classList.toggle('bad', !!warning);
   $('tabs').firstElementChild.classList.toggle('waiting', isWaiting);
 }

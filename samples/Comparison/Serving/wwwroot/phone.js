@@ -19,12 +19,17 @@ async function join(event) {
 
 function create({ mode, title }, phone) {
   const section = $('question').content.firstElementChild.cloneNode(true);
-  const question = { section, request: null };
+  const question = { section, request: null, voted: null };
   section.querySelector('.asks').textContent = title;
   for (const verb of ['approve', 'wait', 'reject'])
     section.querySelector(`.${verb}`).addEventListener('click', async () => {
-      const { number, revision } = question.request;
+      const { number, revision } = question.request, key = `${number}.${revision}`;
+
+      // Only waiting can be changed, so a second tap after any other vote is ignored.
+      if (question.voted === key) return;
+      if (verb !== 'wait') question.voted = key;
       const { status, error } = await post('vote', { phone, mode, request: number, revision, approves: verb === 'approve', waits: verb === 'wait' });
+      if (status === 0) question.voted = null;
       if (status === 409) say($('state'), 'Your vote was too late: the request was decided, or its evidence changed.');
       else if (status === 0) say($('state'), error);
     });
@@ -33,10 +38,10 @@ function create({ mode, title }, phone) {
   return question;
 }
 
-const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : vote.waits ? 'wait' : 'reject'} after ${seconds(vote.reactionSeconds)}.` : 'You did not vote.';
+const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : vote.waits ? 'wait' : 'reject'} after ${seconds(vote.reactionSeconds).replace(' ', '\u00a0')}.` : 'You did not vote.';
 
 /** Describes the outcome of the last request. */
-function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, isFalse, own } }) {
+function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, isFalse } }, own) {
   const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'} after ${seconds(afterSeconds).replace(' ', '\u00a0')}`;
   return group('article', '',
     make('p', title, 'asks'),
@@ -45,15 +50,14 @@ function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, i
     make('p', describeVote(own)));
 }
 
-function show({ columns, present, isSecret, prediction, total }, phone) {
-  const isAsked = columns.some(column => column.request);
-  showPrediction(isAsked ? null : prediction, phone);
-  say($('total'), total?.all && !isAsked ? `Your total: ${total.right} of ${count(total.all, 'prediction')} right` : '');
-  replace($('outcomes'), isAsked || prediction?.isOpen ? [] : columns.filter(column => column.last).map(outcomeOf));
-  say($('state'), isAsked ? '' : `${prediction?.isOpen ? '' : 'No request is open. Watch the projector. '}${count(present, 'phone')} connected.`);
-  for (const column of columns) {
+function show({ lesson, own: answers }, phone) {
+  const { columns, present, isSecret } = lesson, isAsked = columns.some(column => column.request);
+  showPrediction(isAsked ? null : lesson, answers, phone);
+  replace($('outcomes'), isAsked ? [] : columns.flatMap((column, index) => column.last ? [outcomeOf(column, answers.columns[index].vote)] : []));
+  say($('state'), isAsked ? '' : `${count(present, 'phone')} connected.`);
+  for (const [index, column] of columns.entries()) {
     const question = questions.get(column.mode) ?? create(column, phone);
-    const { request, own, tally } = column;
+    const { request, tally } = column, own = answers.columns[index].vote;
     const find = selector => question.section.querySelector(selector);
     question.section.hidden = !request;
     if (!request) continue;
@@ -85,7 +89,6 @@ function listen(phone) {
     $('questions').replaceChildren();
     replace($('outcomes'), []);
     showPrediction(null);
-    say($('total'), '');
     $('join').hidden = false;
     say($('state'), 'Join again with the code on the projector.');
   };

@@ -108,8 +108,14 @@ export function draw(svg, timeline, axis, max, showsRaft) {
       element('text', { class: 'label', x: 0, y: Math.max(top + .6 * em, bottom - 1.85 * em) }, 'Tasks/s'));
     if (bottom - top > 2.35 * em) drawn.push(element('text', { x: 0, y: bottom - .6 * em }, `0–${max}`));
   }
-  for (const { ago, approves, waits } of timeline.votes.filter(vote => isShown(vote.ago)))
+
+  // The votes of a full room would cover each other, so a dot is drawn only where there is room for it.
+  let free = -Infinity;
+  for (const { ago, approves, waits } of timeline.votes.filter(vote => isShown(vote.ago)).sort((one, other) => other.ago - one.ago)) {
+    if (xAgo(ago) < free) continue;
+    free = xAgo(ago) + .8 * em;
     drawn.push(element('circle', { class: `vote ${approves ? 'approves' : waits ? 'waits' : 'rejects'}`, cx: xAgo(ago), cy: bottom - .5 * em, r: .4 * em }));
+  }
   replace(svg, drawn);
 }
 

@@ -1,18 +1,10 @@
-// Lets a phone predict the next experiment, and shows afterwards whether the prediction was right.
+// Lets a phone predict the next experiment, and afterwards shows its prediction beside the outcome.
 import { $, group, guessNames, make, post, replace, say, seconds } from './words.js';
 
-function choicesOf({ mode, title, guess }) {
+function choicesOf({ mode, title }, guess) {
   const buttons = guessNames.map((name, index) =>
     Object.assign(make('button', name), { type: 'button', name: mode, value: index, ariaPressed: String(index === guess) }));
   return group('fieldset', 'guess', make('legend', title), ...buttons);
-}
-
-function scoreOf({ title, guess, withoutLeaderSeconds, isRight }) {
-  const predicted = `You predicted ${guessNames[guess].toLowerCase()}.`;
-  return withoutLeaderSeconds === null ? [make('p', `${title}. ${predicted}`)] : [
-    make('h2', `${title}: ${seconds(withoutLeaderSeconds)}`),
-    make('p', `${isRight ? 'Right' : 'Not quite'}. ${predicted}`, isRight ? 'right' : 'against'),
-  ];
 }
 
 function yesOrNoOf(isYes) {
@@ -21,31 +13,30 @@ function yesOrNoOf(isYes) {
   return Object.assign(group('fieldset', 'guess', ...buttons), { ariaLabel: 'Your answer' });
 }
 
-function answerOf({ asks, isYes, answer }) {
-  const predicted = `You predicted ${isYes ? 'yes' : 'no'}.`;
-  if (answer === null) return group('article', 'score', make('p', asks, 'asks'), make('p', predicted));
-  return group('article', 'score', make('p', asks, 'asks'), make('h2', answer ? 'Yes' : 'No'),
-    make('p', `${isYes === answer ? 'Right' : 'Not quite'}. ${predicted}`, isYes === answer ? 'right' : 'against'));
+const half = (name, text) => group('div', '', make('p', name, 'name'), make('p', text));
+
+function outcomeOf({ isYesOrNo, conclusion, columns }, own) {
+  const waiting = 'Watch the projector.';
+  if (isYesOrNo) return [group('div', 'outcome', half('Your answer', own.isYes === null ? 'None' : own.isYes ? 'Yes' : 'No'), half('What happened', conclusion ?? waiting))];
+  return columns.flatMap(({ title, withoutLeaderSeconds }, index) => [make('h3', title), group('div', 'outcome',
+    half('Your answer', guessNames[own.columns[index].guess] ?? 'None'),
+    half('What happened', withoutLeaderSeconds === null ? waiting : `${seconds(withoutLeaderSeconds)} without a leader`))]);
 }
 
-function cardOf(prediction) {
-  const { isOpen, title, setup, asks, duration, isYesOrNo, isYes, clusters } = prediction;
-  if (isOpen) {
-    return group('article', '', make('p', `${title}${duration ? ` for ${duration}\u00a0s` : ''}`, 'asks'), make('h2', asks), make('p', setup),
-      ...isYesOrNo ? [yesOrNoOf(isYes)] : clusters.map(choicesOf));
-  }
-  if (isYesOrNo) return isYes !== null && answerOf(prediction);
-  const predicted = clusters.filter(cluster => cluster.guess !== null);
-  return predicted.length > 0 && group('article', 'score', make('p', `${title}: time without a leader`, 'asks'), ...predicted.flatMap(scoreOf));
+function cardOf(lesson, own) {
+  const { isOpen, title, setup, asks, isYesOrNo, columns } = lesson;
+  const content = !isOpen ? outcomeOf(lesson, own)
+    : [make('p', setup), ...isYesOrNo ? [yesOrNoOf(own.isYes)] : columns.map((column, index) => choicesOf(column, own.columns[index].guess))];
+  return group('article', '', make('p', title, 'asks'), make('h2', asks), ...content);
 }
 
-/** Shows the open question, or else the score of the last one. Shows nothing if the prediction is null. */
-export function showPrediction(prediction, phone) {
-  replace($('prediction'), [prediction && cardOf(prediction)].filter(Boolean));
+/** Shows the projector's experiment. Shows nothing if the lesson is null. */
+export function showPrediction(lesson, own, phone) {
+  replace($('prediction'), lesson ? [cardOf(lesson, own)] : []);
   $('prediction').onclick = async ({ target }) => {
     if (!target.matches('button')) return;
-    const choice = prediction.isYesOrNo ? { isYes: target.value === 'true' } : { mode: target.name, guess: Number(target.value) };
-    const { status, error } = await post('predict', { phone, key: prediction.key, ...choice });
+    const choice = lesson.isYesOrNo ? { isYes: target.value === 'true' } : { mode: target.name, guess: Number(target.value) };
+    const { status, error } = await post('predict', { phone, key: lesson.key, ...choice });
     if (error) say($('state'), status === 409 ? 'Your prediction was too late: the experiment has started.' : error);
   };
 }

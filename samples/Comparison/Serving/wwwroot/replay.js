@@ -13,12 +13,14 @@ let shown = null, index = 0, timer = null;
 const timeOf = milliseconds => milliseconds === null ? 'Before the failure'
   : `${milliseconds < 1000 ? `${milliseconds.toFixed(1)} ms` : `${(milliseconds / 1000).toFixed(3)} s`} after the failure`;
 
-const fact = (name, value, text) => [group('p', 'number', make('span', name), make('b', value)), make('p', text)];
-
 function raftOf({ nodes }) {
   const term = Math.max(...nodes.map(node => node.raftTerm));
   const coordinator = nodes.find(node => node.role === 'coordinator' && !node.fault && node.raftTerm === term);
-  return fact('Raft term', term, coordinator ? `${coordinator.name} is the coordinator` : 'No coordinator');
+  const pending = Math.max(...nodes.map(node => node.pendingTerm ?? 0));
+  return [
+    group('p', 'number', make('span', 'Raft term'), make('b', pending > term ? `${term}→${pending}` : term)),
+    make('p', coordinator ? `${coordinator.name} is the coordinator` : 'No coordinator'),
+  ];
 }
 
 function votesOf({ votes, nodes, round }) {
@@ -66,7 +68,7 @@ function show(number, isPlaying) {
   drawCluster($('cluster'), frame);
   replace($('raft-fact'), raftOf(frame));
   replace($('vote-fact'), votesOf(frame));
-  replace($('application-fact'), fact('Application’s term', frame.term, frame.leader ? `${frame.leader} leads and keeps working` : 'No leader, so no work'));
+  replace($('application-fact'), [make('p', 'Application', 'name'), make('p', frame.leader ? `${frame.leader} leads and keeps working` : 'No leader, so no work')]);
   replace($('phases'), phasesOf(frames));
   for (const button of $('replay-clusters').children) button.setAttribute('aria-current', button.value === shown.mode);
   $('cluster').parentElement.className = `scene ${shown.mode}`;

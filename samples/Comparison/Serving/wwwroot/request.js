@@ -1,35 +1,36 @@
 // The card of a promotion request: the question, a summary of the evidence, the votes and the buttons.
 import { evidenceOf, questionOf, summaryOf } from './evidence.js';
 import { currentView, hint, openView } from './views.js';
-import { $, describeTally, post, replace, say, seconds } from './words.js';
+import { $, describeTally, post, replace, say } from './words.js';
 
 const cards = new Map();
 
 // The cluster whose evidence was opened last.
 let inspected = null;
 
-function votesOf({ tally, votes }) {
-  if (!tally?.voters) return '';
-  const times = votes.filter(vote => vote.isOpen && !vote.waits).map(vote => vote.reactionSeconds).sort((one, other) => one - other);
-  const median = times.length && !tally.isTie ? ` Median ${seconds(times[Math.floor((times.length - 1) / 2)])}.` : '';
-  return `Phones: ${describeTally(tally)}${median}`;
-}
+const votesOf = ({ tally }) => tally?.voters ? `Phones: ${describeTally(tally)}` : '';
 
-/** Sends an operator's command, and shows its outcome. */
+/** Sends an operator's command, shows its outcome, and returns whether it took effect. */
 export async function command(path, content, success) {
   hint('Waiting for the cluster …');
   const { body, error } = await post(path, content);
   hint(error ?? (body.done ? success : `Nothing changed: ${body.message}.`));
+  return !error && body.done;
 }
 
 function create({ mode, title }) {
   const card = $('request').content.firstElementChild.cloneNode(true);
-  const view = { card, request: null };
+  const view = { card, request: null, decided: null };
   card.classList.add(mode);
   card.querySelector('.asks').textContent = title;
   for (const [verb, success] of [['approve', 'The request was approved.'], ['reject', 'The request was rejected.']])
-    card.querySelector(`.${verb}`).addEventListener('click', () =>
-      command(`columns/${mode}/${verb}`, { request: view.request.number, revision: view.request.revision }, success));
+    card.querySelector(`.${verb}`).addEventListener('click', async () => {
+      // The card stays until the next snapshot, so a second click would decide the same request again.
+      const { number, revision } = view.request, key = `${number}.${revision}`;
+      if (view.decided === key) return;
+      view.decided = key;
+      if (!await command(`columns/${mode}/${verb}`, { request: number, revision }, success)) view.decided = null;
+    });
   card.querySelector('.details').addEventListener('click', () => {
     openView(currentView() === 'evidence' && inspected === mode ? 'experiment' : 'evidence');
     inspected = mode;

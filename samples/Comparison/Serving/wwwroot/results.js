@@ -6,11 +6,7 @@ const PAGE_ROWS = 7;
 // The number of newer results that the teacher has paged past.
 let skipped = 0;
 
-export const titleOf = ({ title, seconds, isSurprise, isSecret }) =>
-  `${isSurprise && !isSecret ? 'Surprise: ' : ''}${title}${seconds ? `, ${seconds}\u00a0s` : ''}`;
-
-export const badgesOf = ({ hasFence, lacksLateWrite, isDisturbed }) =>
-  [!hasFence && 'No fence', lacksLateWrite && 'No late write', isDisturbed && 'Disturbed'].filter(Boolean).map(text => make('span', text, 'badge'));
+export const badgeOf = ({ isDisturbed }) => isDisturbed ? [make('span', 'Disturbed', 'badge')] : [];
 
 export const figureOf = ({ withoutLeaderSeconds, isDisturbed }, { isSecret }) => isSecret
   ? make('p', '?', 'figure unknown')
@@ -23,20 +19,19 @@ function verdictOf({ verdict, falsePromotions }) {
 
 /** Shows both counts, so that the results with and without the fence can be compared. */
 function lateWritesOf({ accepted, rejected }) {
-  return accepted + rejected > 0 && group('p', 'writes',
+  return accepted + rejected > 0 && group('p', 'verdict writes',
     make('span', `${count(rejected, 'late write')} rejected`, rejected ? 'good' : ''),
     make('span', `${accepted} done twice`, accepted ? 'bad' : ''));
 }
 
 export const notesOf = figures => group('div', 'notes',
-  verdictOf(figures),
-  lateWritesOf(figures.lateWrites),
+  lateWritesOf(figures.lateWrites) || verdictOf(figures),
   group('p', '',
-    figures.guesses?.all > 0 ? make('span', `${figures.guesses.right} of ${figures.guesses.all} predicted it`) : figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
+    figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
     figures.waited !== null && Object.assign(make('span', `${count(figures.waited, 'task')} delayed`), { title: 'By more than 1 s' })));
 
 function rowOf(result, columns) {
-  const name = Object.assign(group('th', '', make('p', `${result.number}. ${titleOf(result)}`), ...badgesOf(result)), { scope: 'row' });
+  const name = Object.assign(group('th', '', make('p', `${result.number}. ${result.title}`), ...badgeOf(result)), { scope: 'row' });
   return group('tr', '', name, ...result.modes.map((figures, index) => {
     const cell = group('td', figures.mode, group('div', '', figureOf(figures, result), notesOf(figures)));
     cell.dataset.title = columns[index].title;

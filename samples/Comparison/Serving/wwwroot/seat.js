@@ -8,8 +8,8 @@ function create({ mode, title }) {
   const card = $('seat').content.firstElementChild.cloneNode(true);
   card.classList.add(mode);
   card.querySelector('.asks').textContent = title;
-  card.querySelector('.buttons').addEventListener('click', ({ target }) => {
-    if (target.matches('button')) command(`columns/${mode}/promote/${target.value}`, {}, `${target.value} was promoted.`);
+  card.querySelector('.buttons').addEventListener('click', ({ target, detail }) => {
+    if (target.matches('button') && detail <= 1) command(`columns/${mode}/promote/${target.value}`, {}, `${target.value} was promoted.`);
   });
   cards.set(mode, card);
   return card;
