@@ -69,6 +69,57 @@ public sealed class ForeignHostTests
         Assert.Same(fake, provider.GetRequiredKeyedService<ILeaderElection>("jobs"));
     }
 
+    [Theory]
+    [InlineData("jobs")]
+    [InlineData("Jobs")]
+    public async Task A_fake_of_the_only_election_also_resolves_without_a_key(string key)
+    {
+        var fake = new FakeElection("jobs");
+        var services = new ServiceCollection();
+        services.AddFailover().AddElection("jobs");
+        services.AddKeyedSingleton<ILeaderElection>(key, fake).AddKeyedSingleton<ILeaderElection>("mail", new FakeElection("mail"));
+        await using var provider = services.BuildServiceProvider();
+
+        Assert.Same(fake, provider.GetRequiredKeyedService<ILeaderElection>(key));
+        Assert.Same(fake, provider.GetRequiredService<ILeaderElection>());
+    }
+
+    [Fact]
+    public async Task A_keyed_factory_may_depend_on_the_unkeyed_election()
+    {
+        var services = new ServiceCollection();
+        services.AddFailover().AddElection("jobs");
+        services.AddKeyedSingleton("jobs", (provider, _) => provider.GetRequiredService<ILeaderElection>());
+        await using var provider = services.BuildServiceProvider();
+
+        Assert.Same(
+            provider.GetRequiredService<ILeaderElectionFactory>().Get("jobs"), provider.GetRequiredKeyedService<ILeaderElection>("jobs"));
+    }
+
+    [Fact]
+    public async Task Leader_services_follow_the_real_election_and_not_a_fake()
+    {
+        var fake = new FakeElection("jobs");
+        fake.ElectOther("n2");
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var cluster = new TestCluster(1, failover => failover.AddElection("jobs").AddLeaderService<Starter>("jobs")
+            .Services.AddSingleton(started).AddKeyedSingleton<ILeaderElection>("jobs", fake));
+
+        await cluster.StartAsync();
+
+        await started.Task.SoonAsync();
+        Assert.False(cluster["n1"].Host.Services.GetRequiredService<ILeaderElection>().IsLeader);
+    }
+
+    private sealed class Starter(TaskCompletionSource started) : LeaderService
+    {
+        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        {
+            started.TrySetResult();
+            return Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+        }
+    }
+
     private sealed class Idle : LeaderService
     {
         protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) => Task.CompletedTask;

@@ -170,7 +170,7 @@ internal static class FailoverServices
         services.AddSingleton<IElectionGroups>(provider => provider.GetRequiredService<ElectionGroups>());
         services.AddSingleton<ILeaderElectionFactory>(provider => provider.GetRequiredService<ElectionRegistry>());
         services.AddKeyedSingleton<ILeaderElection>(KeyedService.AnyKey, FindElection);
-        services.TryAddSingleton<ILeaderElection>(provider => provider.GetRequiredService<ElectionRegistry>().Only);
+        services.TryAddSingleton(FindOnlyElection);
         services.AddSingleton(provider => new ShutdownSequence(
             provider.GetRequiredService<ElectionRegistry>(),
             new ShutdownBudget(
@@ -191,6 +191,19 @@ internal static class FailoverServices
         var isAlone = provider.GetRequiredService<ClusterSettings>().InitialVoters.Members.Count == 1
             || provider.GetRequiredService<IClusterNetwork>() is not TcpClusterNetwork;
         return isAlone && Clock(provider) == BootTimeProvider.Instance ? BreakpointClock.Instance : Clock(provider);
+    }
+
+    /// <summary>The factory of the unkeyed <see cref="ILeaderElection"/>, which follows a keyed replacement such as a fake.</summary>
+    private static ILeaderElection FindOnlyElection(IServiceProvider provider)
+    {
+        var election = provider.GetRequiredService<ElectionRegistry>().Only;
+
+        // Only an instance counts. A keyed factory or type may decorate the unkeyed service, so resolving it here could recurse.
+        var replacement = provider.GetRequiredService<FailoverBuilder>().Services.LastOrDefault(service =>
+            service.ServiceType == typeof(ILeaderElection)
+            && string.Equals(service.ServiceKey as string, election.Name, StringComparison.OrdinalIgnoreCase)
+            && service.KeyedImplementationInstance is not null);
+        return replacement?.KeyedImplementationInstance as ILeaderElection ?? election;
     }
 
     /// <summary>The factory of keyed <see cref="ILeaderElection"/> services.</summary>
