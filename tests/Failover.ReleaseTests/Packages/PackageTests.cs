@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
+using Xunit.Sdk;
 
 namespace Failover.ReleaseTests.Packages;
 
@@ -83,6 +84,34 @@ public sealed partial class PackageTests(PackedFeed packages)
         Assert.Equal(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "src", "Failover", "Editors", "failover.schema.json"), Token),
             await File.ReadAllTextAsync(Path.Combine(consumer, "obj", "failover.schema.json"), Token));
+    }
+
+    /// <summary>The project needs no reference assemblies, so nothing is downloaded for its framework.</summary>
+    [Fact]
+    public async Task A_project_for_an_older_framework_fails_to_restore()
+    {
+        var consumer = Directory.CreateDirectory(packages.PathOf("older-framework")).FullName;
+        packages.WriteSources(consumer);
+        await File.WriteAllTextAsync(
+            Path.Combine(consumer, "Consumer.csproj"),
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net8.0</TargetFramework>
+                <DisableImplicitFrameworkReferences>true</DisableImplicitFrameworkReferences>
+                <NuGetAudit>false</NuGetAudit>
+                <RestorePackagesPath>packages</RestorePackagesPath>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="{string.Join(';', PackedFeed.Libraries)}" Version="{packages.Version}" />
+              </ItemGroup>
+            </Project>
+            """,
+            Token);
+
+        var failure = await Assert.ThrowsAsync<TrueException>(() => DotNet.RunAsync(consumer, "restore"));
+
+        Assert.All(PackedFeed.Libraries, name => Assert.Matches($@"NU1202: .*\b{Regex.Escape(name)} {packages.Version}", failure.Message));
     }
 
     private void AssertComplete(string project)
