@@ -45,7 +45,7 @@ public sealed class RegistrationCheckTests : IDisposable
             var error = await Assert.ThrowsAsync<FailoverException>(() => host.StartAsync(TestContext.Current.CancellationToken));
             Assert.StartsWith("AddLeaderHostedService<Mailer>(\"mail\") runs Mailer on the leader only, but ", error.Message, StringComparison.Ordinal);
             Assert.Contains($"AddHostedService<{type}>() was also called", error.Message, StringComparison.Ordinal);
-            Assert.EndsWith($"or whatever else registers {type} as an IHostedService.", error.Message, StringComparison.Ordinal);
+            Assert.Contains($"remove the IHostedService descriptor of {type} ", error.Message, StringComparison.Ordinal);
         }
 
         // The only registration that is rejected immediately.

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -77,10 +78,40 @@ internal sealed partial class DocsPage
         .Select(hole => $"{tree.FilePath}: {hole}")));
 
     /// <summary>A type of the page, ready to be used: as the last example has it.</summary>
-    public Type Load(string type)
+    public Type Load(string type) => Load(_examples.Last(example => example.GetTypeByMetadataName(type) is not null), type);
+
+    /// <summary>
+    /// Returns the statements of the only example that contains the text, as a function that runs them on the caller's <c>builder</c> and
+    /// returns the application.
+    /// </summary>
+    public Func<WebApplicationBuilder, WebApplication> LoadApplication(string text)
+    {
+        var example = _examples.Single(example => example.SyntaxTrees[^1].ToString().Contains(text, StringComparison.Ordinal));
+        var root = example.SyntaxTrees[^1].GetCompilationUnitRoot();
+
+        // The first statement declares the builder, which becomes the parameter.
+        var statements = string.Concat(root.Members.OfType<GlobalStatementSyntax>().Skip(1).Select(statement => statement.ToFullString()));
+        var code =
+            $$"""
+            {{root.Usings}}
+            {{string.Concat(root.Members.Where(member => member is not GlobalStatementSyntax).Select(type => type.ToFullString()))}}
+            public static class Example
+            {
+                public static WebApplication Build(WebApplicationBuilder builder)
+                {
+                    {{statements}}
+                    return {{(statements.Contains("var app", StringComparison.Ordinal) ? "app" : "builder.Build()")}};
+                }
+            }
+            """;
+        var library = example.ReplaceSyntaxTree(example.SyntaxTrees[^1], CSharpSyntaxTree.ParseText(code, Language))
+            .WithOptions(example.Options.WithOutputKind(OutputKind.DynamicallyLinkedLibrary));
+        return Load(library, "Example").GetMethod("Build")!.CreateDelegate<Func<WebApplicationBuilder, WebApplication>>();
+    }
+
+    private static Type Load(CSharpCompilation example, string type)
     {
         using var code = new MemoryStream();
-        var example = _examples.Last(example => example.GetTypeByMetadataName(type) is not null);
         var result = example.Emit(code);
         Assert.True(result.Success, string.Join('\n', result.Diagnostics));
         return Assembly.Load(code.ToArray()).GetType(type, throwOnError: true)!;

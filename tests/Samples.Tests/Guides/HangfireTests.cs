@@ -1,48 +1,37 @@
 using System.Collections.Concurrent;
 using Failover;
-using Failover.Testing;
 using Hangfire;
 using Hangfire.InMemory;
 using Hangfire.Logging;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
 
-/// <summary>The example of <c>docs/guides/hosted-services.md</c>. Hangfire's configuration is process-wide.</summary>
+/// <summary>The recipe for Hangfire in <c>docs/guides/hosted-services.md</c>. Hangfire's configuration is process-wide.</summary>
 [Collection<RunsAlone>]
 public sealed class HangfireTests : IDisposable
 {
-    private static readonly Func<IFailoverBuilder, string, IFailoverBuilder> AddServer = new DocsPage("docs/guides/hosted-services.md")
-        .Load("LeaderHangfire").GetMethod("AddLeaderHangfireServer")!.CreateDelegate<Func<IFailoverBuilder, string, IFailoverBuilder>>();
+    private static readonly Func<WebApplicationBuilder, WebApplication> Recipe =
+        new DocsPage("docs/guides/hosted-services.md").LoadApplication(nameof(BackgroundJobServerHostedService));
 
     [Fact]
     public async Task Only_the_leader_runs_a_server_also_when_it_leads_again()
     {
         using var storage = new InMemoryStorage();
         ConcurrentQueue<string> done = [];
-        await using var cluster = new TestCluster(
-            2,
-            failover =>
-            {
-                failover.Services.AddSingleton(done).AddHangfire(hangfire => hangfire.UseStorage(storage));
-                AddServer(failover.AddElection("jobs"), "jobs");
-            },
-            options => options.LeaseDuration = TimeSpan.FromSeconds(30));
-        await cluster.StartAsync();
-        await cluster.WaitForCandidatesAsync("jobs");
-
         List<string> servers = [];
-        for (var term = 1; term <= 3; term++)
+        await using var cluster = new RecipeCluster(
+            Recipe, services => services.AddSingleton(done).AddHangfire(hangfire => hangfire.UseStorage(storage)));
+
+        await cluster.RunTermsAsync(async (leader, standby, term) =>
         {
-            var leader = await cluster.WaitForLeaderAsync("jobs", afterTerm: term - 1);
-            var standby = cluster.Running.Single(member => member != leader);
-            standby.Host.Services.GetRequiredService<IBackgroundJobClient>().Enqueue<Job>(job => job.Run("done"));
-            await cluster.WaitUntilAsync(() => done.Count == term, () => $"{leader.Name} did not run the job");
+            standby.Get<IBackgroundJobClient>().Enqueue<Job>(job => job.Run("done"));
+            await Eventually.TrueAsync(() => done.Count == term, () => $"{leader.Name} did not run the job");
 
             servers.Add(Assert.Single(storage.GetMonitoringApi().Servers()).Name);
-            await leader.Election("jobs").HandOverAsync(standby.Name, TestContext.Current.CancellationToken);
-        }
+        });
 
         Assert.Distinct(servers);
     }
@@ -51,13 +40,10 @@ public sealed class HangfireTests : IDisposable
     public async Task A_server_on_every_member_fails_the_startup()
     {
         using var storage = new InMemoryStorage();
-        await using var cluster = new TestCluster(1, failover =>
-        {
-            failover.Services.AddHangfire(hangfire => hangfire.UseStorage(storage)).AddHangfireServer();
-            AddServer(failover.AddElection("jobs"), "jobs");
-        });
+        await using var cluster = new RecipeCluster(
+            Recipe, services => services.AddHangfire(hangfire => hangfire.UseStorage(storage)).AddHangfireServer());
 
-        var error = await Assert.ThrowsAsync<FailoverException>(() => cluster.StartAsync());
+        var error = await Assert.ThrowsAsync<FailoverException>(cluster.StartVoterAsync);
 
         Assert.Contains(nameof(BackgroundJobServerHostedService), error.Message, StringComparison.Ordinal);
     }

@@ -73,7 +73,8 @@ internal sealed class RegistrationCheck(
     /// <summary>Builds a message that names both calls and the one to remove.</summary>
     public static string RunsEverywhere(ElectionUse use, Type everywhere) =>
         $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was also called and runs it on " +
-        $"every member. Remove that call, or whatever else registers {everywhere.Name} as an IHostedService.";
+        $"every member. Remove that call. If a library makes it, remove the IHostedService descriptor of {everywhere.Name} from the " +
+        "service collection before you call AddLeaderHostedService. See docs/guides/hosted-services.md#masstransit for an example.";
 
     /// <summary>A service of a group or a partition set would receive the host's only ordinary election, and might resign it.</summary>
     private void WarnOfUnnamedElections()
