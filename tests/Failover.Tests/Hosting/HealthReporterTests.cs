@@ -4,6 +4,7 @@ using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Hosting;
 
@@ -70,6 +71,24 @@ public sealed class HealthReporterTests : IAsyncDisposable
         }
 
         Assert.Equal("unhealthy: ready: broken check", await _driver.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_logger_that_throws_does_not_change_the_result_of_a_check()
+    {
+        using var logs = new LogRecorder();
+        logs.Logged += _ => throw new IOException("the event log is full");
+        await StartAsync(builder => builder.UseHealthChecks().Services.AddSingleton<ILoggerProvider>(logs));
+        var runner = _provider!.GetRequiredService<HealthCheckRunner>();
+
+        _check = _ => Task.FromResult(HealthCheckResult.Degraded("logged as a warning"));
+        var degraded = await runner.RunAsync(_ => true, TestContext.Current.CancellationToken);
+        _check = _ => throw new InvalidOperationException("broken check");
+        var broken = await runner.RunAsync(_ => true, TestContext.Current.CancellationToken);
+
+        Assert.NotEmpty(logs.Entries);
+        Assert.Equal(HealthStatus.Degraded, degraded.Status);
+        Assert.Equal((HealthStatus.Unhealthy, "broken check"), (broken.Status, broken.Entries["ready"].Description));
     }
 
     [Fact]
