@@ -15,7 +15,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
     public async Task<PromotionVerdict> DecideAsync(string name, PromotionContext context)
     {
         // A policy or its constructor must not block the caller, and one that hangs is abandoned.
-        using var ending = new CallTimeout(timeout, timeProvider);
+        using var ending = new CallTimeout(timeout, timeProvider, CancellationToken.None);
         try
         {
             return await Task.Run(() => InvokeAsync(name, context, ending.Token), CancellationToken.None)

@@ -41,13 +41,12 @@ internal sealed class HealthCheckRunner(
         await using var disposal = scope.ConfigureAwait(false);
         var check = registration.Factory(scope.ServiceProvider);
         var started = time.GetTimestamp();
-        using var timeout = new CallTimeout(registration.Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var timeout = new CallTimeout(registration.Timeout, time, cancellationToken);
         HealthCheckResult result;
         try
         {
             var context = new HealthCheckContext { Registration = registration };
-            result = await check.CheckHealthAsync(context, either.Token).ConfigureAwait(false);
+            result = await check.CheckHealthAsync(context, timeout.Token).ConfigureAwait(false);
         }
 #pragma warning disable CA1031 // A check that throws has its registered failure status.
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)

@@ -70,11 +70,10 @@ internal sealed class HealthReporter(
     /// <summary>Returns the current health problem, or null. Never throws.</summary>
     private async Task<string?> FindProblemAsync(TimeSpan limit, CancellationToken stoppingToken)
     {
-        using var timeout = new CallTimeout(limit, timeProvider);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stoppingToken);
+        using var timeout = new CallTimeout(limit, timeProvider, stoppingToken);
         try
         {
-            var report = await healthChecks.RunAsync(Counts, either.Token).ConfigureAwait(false);
+            var report = await healthChecks.RunAsync(Counts, timeout.Token).ConfigureAwait(false);
             return report.Status == HealthStatus.Unhealthy ? Describe(report) : null;
         }
 #pragma warning disable CA1031 // A check's constructor may throw anything, which makes this member unhealthy.

@@ -109,17 +109,16 @@ internal sealed class KeySourceReader(
 
     private async Task<string?[]> ReadAsync(CancellationToken stopping)
     {
-        using var timeout = new CallTimeout(use.Options.Timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
+        using var timeout = new CallTimeout(use.Options.Timeout, time, stopping);
         var scope = scopes.CreateAsyncScope();
         try
         {
             var source = (IElectionKeySource)scope.ServiceProvider.GetRequiredService(use.Type);
-            var keys = await source.GetKeysAsync(either.Token).ConfigureAwait(false)
+            var keys = await source.GetKeysAsync(timeout.Token).ConfigureAwait(false)
                 ?? throw new InvalidOperationException("GetKeysAsync returned null. Return an empty collection if there are no keys.");
 
             // The result of a read that ignored its timeout may be arbitrarily old.
-            either.Token.ThrowIfCancellationRequested();
+            timeout.Token.ThrowIfCancellationRequested();
             return [.. keys];
         }
         catch (OperationCanceledException error) when (timeout.Token.IsCancellationRequested && !stopping.IsCancellationRequested)

@@ -4,7 +4,7 @@ namespace Failover.IntegrationTests.HostFaults;
 [Collection<RunsAlone>]
 public sealed class HostFaultTests
 {
-    private static readonly CallSite[] Representative = [CallSite.Logger, CallSite.TokenCallback];
+    private static readonly CallSite[] Representative = [CallSite.Logger, CallSite.TimeoutCallback];
 
     public static TheoryData<CallSite> RepresentativeSites => [.. Representative];
 

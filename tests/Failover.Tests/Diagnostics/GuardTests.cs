@@ -137,16 +137,27 @@ public sealed class GuardTests
         }
     }
 
-    [Fact]
-    public void A_callback_that_throws_at_a_timeout_does_not_reach_the_timer()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_token_callback_that_throws_reaches_neither_the_timer_nor_the_stopping_host(bool isStopping)
     {
         var time = new ManualTime();
-        using var timeout = new CallTimeout(TimeSpan.FromSeconds(1), time);
+        using var stopping = new CancellationTokenSource();
+        using var timeout = new CallTimeout(TimeSpan.FromSeconds(1), time, stopping.Token);
+        var lastCallback = timeout.Token.CancelledAsync();
         timeout.Token.Register(() => throw new InvalidOperationException("broken"));
 
-        time.Advance(TimeSpan.FromSeconds(1));
+        if (isStopping)
+        {
+            await stopping.CancelAsync();
+        }
+        else
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
 
-        Assert.True(timeout.Token.IsCancellationRequested);
+        await lastCallback;
     }
 
     private sealed class BrokenProvider : ILoggerProvider, ILogger
