@@ -1,6 +1,9 @@
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>Real processes whose thread pools run no work for longer than a lease. Tests at default timings need an idle machine.</summary>
+/// <summary>
+/// Real processes whose thread pools are capped and run no work, not even a timer, for longer than a lease. The starvation matrix covers
+/// pools that keep adding threads. Tests at default timings need an idle machine.
+/// </summary>
 [Collection<MemberProcesses>]
 public sealed class StarvationTests
 {
@@ -26,21 +29,20 @@ public sealed class StarvationTests
     [IdleFact]
     public Task A_spike_in_all_members_ends_no_leadership_at_default_timings() => StarveAllAsync(new() { Settings = [] });
 
-    [MoreFact]
-    public async Task Members_recover_from_a_spike_during_which_an_entry_was_in_progress()
+    [IdleFact]
+    public async Task A_flood_in_all_members_ends_no_leadership_at_default_timings_and_the_longest_supported_round_trip()
     {
-        await using var cluster = new StarvingCluster();
+        await using var cluster = new StarvingCluster { Settings = [], RoundTrip = TimeSpan.FromMilliseconds(200) };
         await StartWithNonVotingCandidatesAsync(cluster);
-        var crashed = cluster.SharedLeader!;
+        var held = cluster.Held;
 
-        // The coordinator proposes an entry for the crash, which it cannot commit without its pool.
-        await cluster.StarveAsync(Spike, [.. cluster.Running.Except([crashed.Process])]);
-        await cluster.KillAsync(crashed.Process);
+        await Task.WhenAll(cluster.Running.Select(process => cluster.SendAsync(process, "flood")));
+        await Task.Delay(CoordinatorSpike, TimeProvider.System, TestContext.Current.CancellationToken);
+        await cluster.EndFloodAsync(cluster.Running);
         await cluster.UntilStarvationEndsAsync();
-
         await cluster.SettleAsync();
-        Assert.True(cluster.SharedLeader!.Term > crashed.Term);
-        cluster.AssertNoOverlap();
+
+        cluster.AssertStillHeld(held);
     }
 
     [Fact]
@@ -83,15 +85,6 @@ public sealed class StarvationTests
     }
 
     [MoreFact]
-    public async Task A_starved_coordinator_costs_no_healthy_member_its_lease()
-    {
-        await using var cluster = new StarvingCluster();
-        await StartWithNonVotingCandidatesAsync(cluster);
-
-        await StarveCoordinatorAsync(cluster, CoordinatorSpike);
-    }
-
-    [MoreFact]
     public async Task A_coordinator_that_is_starved_for_20_seconds_costs_no_healthy_member_its_lease()
     {
         await using var cluster = new StarvingCluster();
@@ -100,7 +93,7 @@ public sealed class StarvationTests
         await StarveCoordinatorAsync(cluster, Outage);
     }
 
-    [Fact]
+    [MoreFact]
     public async Task A_starved_coordinator_costs_no_healthy_member_its_lease_when_a_leader_crashes()
     {
         await using var cluster = new StarvingCluster();

@@ -6,8 +6,8 @@ using Failover.Testing;
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>
-/// Three voters and any non-voting members, as processes whose thread pools can be starved. Each member leads a dedicated election, and
-/// some are candidates in <see cref="SharedElection"/>.
+/// Voters and any non-voting members, as processes whose thread pools can be starved. Each member leads a dedicated election, and some are
+/// candidates in <see cref="SharedElection"/>.
 /// </summary>
 internal sealed class StarvingCluster : IAsyncDisposable
 {
@@ -26,14 +26,21 @@ internal sealed class StarvingCluster : IAsyncDisposable
     /// <summary>How long the log must stay unchanged before no entry is assumed to be in progress.</summary>
     private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(1.5);
 
+    /// <summary>The processes run these builds in turn, to compare or mix releases (docs/design/verification.md).</summary>
+    private static readonly string[] Builds = Environment.GetEnvironmentVariable("FAILOVER_TEST_STARVATION_BUILDS") is { Length: > 0 } set
+        ? set.Split(Path.PathSeparator)
+        : [AppContext.BaseDirectory];
+
     private readonly TempDirectory _directory = new();
-    private readonly Dictionary<string, ReservedPort> _ports = Voters.ToDictionary(voter => voter, _ => new ReservedPort());
+    private readonly Dictionary<string, ReservedPort> _ports = [];
+    private readonly Dictionary<string, VoterProxy> _proxies = [];
     private readonly Dictionary<string, MemberProcess> _processes = [];
     private readonly ConcurrentDictionary<string, View> _views = [];
     private readonly ConcurrentDictionary<string, PoolState> _pools = [];
     private readonly ConcurrentDictionary<(string Process, string Election, long Term), ReportedLeadership> _leaderships = [];
     private readonly ConcurrentQueue<string> _log = [];
-    private readonly Dictionary<string, int> _copies = [];
+    private readonly ConcurrentDictionary<string, int> _commandsDone = [];
+    private readonly Dictionary<string, int> _ownElections = [];
     private readonly HashSet<string> _candidates = [];
     private TestAuthority? _authority;
 
@@ -45,7 +52,13 @@ internal sealed class StarvingCluster : IAsyncDisposable
         NotStarved,
     }
 
-    public static IReadOnlyList<string> Voters { get; } = ["v1", "v2", "v3"];
+    public int VoterCount { get; init; } = 3;
+
+    /// <summary>Whether voters have dedicated elections, which keeps a coordinator that leads from stepping down.</summary>
+    public bool VotersLead { get; init; } = true;
+
+    /// <summary>The round-trip time that a proxy in front of each voter adds, or null for direct connections.</summary>
+    public TimeSpan? RoundTrip { get; init; }
 
     public string[] Settings { get; init; } = TolerantSettings;
 
@@ -53,10 +66,12 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
     public bool UsesTls { get; init; }
 
+    public string[] Voters => [.. Enumerable.Range(1, VoterCount).Select(number => $"v{number}")];
+
     /// <summary>The processes that are running.</summary>
     public string[] Running => [.. _processes.Keys];
 
-    public string Coordinator => _views[Voters[0]].Coordinator;
+    public string Coordinator => _views[Running[0]].Coordinator;
 
     /// <summary>The leaderships that running processes hold.</summary>
     public ReportedLeadership[] Held => [.. _leaderships.Values.Where(each => each.IsHeld && _processes.ContainsKey(each.Process))];
@@ -67,14 +82,28 @@ internal sealed class StarvingCluster : IAsyncDisposable
     {
         foreach (var voter in Voters)
         {
-            string[] members = [.. _ports.Select(port => $"--Failover:Members:{port.Key}={Host}:{port.Value.Number}")];
-            Start(voter, areCandidates, copies: 1, [$"--Failover:DataDirectory={_directory.PathOf(voter)}", .. members]);
+            _ports[voter] = new ReservedPort();
+            if (RoundTrip is { } roundTrip)
+            {
+                _proxies[voter] = new VoterProxy(_ports[voter].Number, roundTrip);
+            }
+        }
+
+        string[] members = [.. Voters.Select(voter => $"--Failover:Members:{voter}={AddressOf(voter)}")];
+        foreach (var voter in Voters)
+        {
+            string[] listening = RoundTrip is null ? [] : [$"--Failover:ListenAddress={Host}:{_ports[voter].Number}"];
+            string[] role = [$"--Failover:DataDirectory={_directory.PathOf(voter)}", $"--Own={VotersLead}", .. members, .. listening];
+            Start(voter, areCandidates, ownElections: VotersLead ? 1 : 0, role);
         }
     }
 
     /// <summary>Starts a process with one or more non-voting members.</summary>
-    public void Join(string name, bool isCandidate = false, int copies = 1) =>
-        Start(name, isCandidate, copies, [.. _ports.Values.Select((port, place) => $"--Failover:Join:{place}={Host}:{port.Number}")]);
+    public void Join(string name, bool isCandidate = false, int copies = 1)
+    {
+        var addresses = Voters.Select((voter, place) => $"--Failover:Join:{place}={AddressOf(voter)}");
+        Start(name, isCandidate, ownElections: copies, [$"--Copies={copies}", .. addresses]);
+    }
 
     /// <summary>Waits until every election has a leader, and all processes have had the same coordinator and log for a while.</summary>
     public async Task SettleAsync()
@@ -93,24 +122,37 @@ internal sealed class StarvingCluster : IAsyncDisposable
         });
     }
 
-    /// <summary>Returns when no worker is left in the thread pools of the processes.</summary>
+    /// <summary>Sends one of the commands of <c>StarvingHost</c>, without waiting for its effect.</summary>
+    public Task SendAsync(string process, string command) => _processes[process].WriteLineAsync(command);
+
+    /// <summary>Sends a command, and waits until the process reports that it is done.</summary>
+    public async Task ExecuteAsync(string process, string command)
+    {
+        var before = _commandsDone.GetValueOrDefault(process);
+        await SendAsync(process, command);
+        await UntilAsync(() => _commandsDone.GetValueOrDefault(process) > before);
+    }
+
+    /// <summary>Caps the thread pools of the processes, so that not even a timer fires. Returns when no worker is left.</summary>
     public async Task StarveAsync(TimeSpan length, params string[] processes)
     {
         foreach (var process in processes)
         {
             _pools[process] = PoolState.Free;
-            await _processes[process].WriteLineAsync($"{(int)length.TotalMilliseconds}");
+            await SendAsync(process, $"starve {(int)length.TotalMilliseconds}");
         }
 
         await UntilAsync(() => processes.All(process => _pools[process] != PoolState.Free));
     }
 
-    public bool IsStarving(string process) => _pools[process] == PoolState.Starving;
+    public Task EndFloodAsync(IEnumerable<string> processes) => Task.WhenAll(processes.Select(process => SendAsync(process, "end-flood")));
+
+    public bool IsStarving(string process) => _pools.GetValueOrDefault(process) == PoolState.Starving;
 
     /// <summary>Waits for the end of every starvation, and checks that no work item ran during it.</summary>
     public async Task UntilStarvationEndsAsync()
     {
-        await UntilAsync(() => !_pools.Values.Contains(PoolState.Starving));
+        await UntilAsync(() => !Running.Any(IsStarving));
         Assert.DoesNotContain(PoolState.NotStarved, _pools.Values);
     }
 
@@ -120,12 +162,23 @@ internal sealed class StarvingCluster : IAsyncDisposable
         await killed!.DisposeAsync();
     }
 
+    /// <summary>Resets the connection of a member to the coordinator. Requires a <see cref="RoundTrip"/>.</summary>
+    public void ResetSessionOf(string member) =>
+        Assert.True(_proxies[Coordinator].ResetSessionOf(member), $"{member} has no session connection.\n{Describe()}");
+
     public Task UntilAsync(Func<bool> condition) => Eventually.TrueAsync(condition, Describe);
+
+    public bool IsStillHeld(ReportedLeadership leadership) =>
+        _leaderships[(leadership.Process, leadership.Election, leadership.Term)].IsHeld;
+
+    /// <summary>Returns the next leadership of the election in which a leader service started, or null.</summary>
+    public ReportedLeadership? FindSuccessor(ReportedLeadership leadership) =>
+        _leaderships.Values.Where(each => each.Election == leadership.Election && each.Term > leadership.Term).MinBy(each => each.Term);
 
     /// <summary>Asserts that the leaderships have never ended.</summary>
     public void AssertStillHeld(IEnumerable<ReportedLeadership> leaderships)
     {
-        var lost = leaderships.Where(each => !_leaderships[(each.Process, each.Election, each.Term)].IsHeld).ToArray();
+        var lost = leaderships.Where(each => !IsStillHeld(each)).ToArray();
         Assert.True(lost.Length == 0, $"Lost: {string.Join(", ", lost.Select(each => each.Election))}\n{Describe()}");
     }
 
@@ -151,6 +204,11 @@ internal sealed class StarvingCluster : IAsyncDisposable
             await process.DisposeAsync();
         }
 
+        foreach (var proxy in _proxies.Values)
+        {
+            await proxy.DisposeAsync();
+        }
+
         foreach (var port in _ports.Values)
         {
             port.Dispose();
@@ -161,16 +219,19 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
     private static long Parse(string number) => long.Parse(number, CultureInfo.InvariantCulture);
 
+    private string AddressOf(string voter) => $"{Host}:{_proxies.GetValueOrDefault(voter)?.Port ?? _ports[voter].Number}";
+
     private View? FindAgreedView()
     {
-        var elections = Running.Sum(process => _copies[process]) + (Running.Any(_candidates.Contains) ? 1 : 0);
+        var elections = Running.Sum(process => _ownElections[process]) + (Running.Any(_candidates.Contains) ? 1 : 0);
         var views = Running.Select(process => _views.GetValueOrDefault(process)).Distinct().ToArray();
         return Held.Length == elections && views is [{ Coordinator: not "-" } agreed] ? agreed : null;
     }
 
-    private void Start(string name, bool isCandidate, int copies, string[] role)
+    private void Start(string name, bool isCandidate, int ownElections, string[] role)
     {
-        _copies[name] = copies;
+        var build = Builds[_processes.Count % Builds.Length];
+        _ownElections[name] = ownElections;
         if (isCandidate)
         {
             _candidates.Add(name);
@@ -178,13 +239,12 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
         _processes[name] = MemberProcess.Start(
             name,
-            Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll"),
+            Path.Combine(build, "Failover.HostChild.dll"),
             [
                 "starving",
                 $"--Failover:Member={name}",
                 "--Failover:WarmUp=false",
                 $"--Shared={isCandidate}",
-                $"--Copies={copies}",
                 .. role,
                 .. Settings,
                 .. UsesTls ? IssueCertificate(name) : [],
@@ -212,6 +272,9 @@ internal sealed class StarvingCluster : IAsyncDisposable
                 _leaderships[(process, election, Parse(term))] =
                     new ReportedLeadership(process, election, Parse(term), bool.Parse(isHeld), Parse(beganAt), Parse(lastHeldAt));
                 return;
+            case ["done"]:
+                _commandsDone.AddOrUpdate(process, 1, (_, count) => count + 1);
+                break;
             case ["starving"]:
                 _pools[process] = PoolState.Starving;
                 break;

@@ -10,11 +10,11 @@ using Microsoft.Extensions.Logging;
 namespace Failover.HostChild;
 
 /// <summary>
-/// Runs a member that leads a dedicated election, and with <c>--Shared=true</c> is a candidate in the election <c>shared</c>. With
-/// <c>--Copies=COUNT</c> it runs that many members. Each line of standard input starves the thread pool for that many milliseconds.
-/// Commands and reports use dedicated threads.
+/// Runs a member that leads a dedicated election, unless <c>--Own=false</c>. With <c>--Shared=true</c> it is a candidate in the election
+/// <c>shared</c>, which needs <c>--Approvals=COUNT</c>. With <c>--Copies=COUNT</c> it runs that many members. Each line of standard input
+/// is a command. Commands and reports use dedicated threads.
 /// </summary>
-internal sealed class StarvingHost
+internal sealed class StarvingHost(PoolFlood flood)
 {
     private const string Shared = "shared";
 
@@ -24,7 +24,8 @@ internal sealed class StarvingHost
 
     public static async Task<int> RunAsync(string[] args)
     {
-        var program = new StarvingHost();
+        using var flood = new PoolFlood();
+        var program = new StarvingHost(flood);
         var settings = new ConfigurationBuilder().AddCommandLine(args).Build();
         var name = settings["Failover:Member"];
         var hosts = Enumerable.Range(0, settings.GetValue("Copies", 1))
@@ -34,17 +35,64 @@ internal sealed class StarvingHost
 
         var operations = hosts[0].Services.GetRequiredService<IFailoverOperations>();
         new Thread(() => program.Report(operations)) { IsBackground = true }.Start();
-        await Task.Factory.StartNew(ReadCommands, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await Task.Factory.StartNew(
+            () => program.ReadCommands(operations), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         await Task.WhenAll(hosts.Select(host => host.StopAsync()));
         return 0;
     }
 
-    private static void ReadCommands()
+    private static OperatorNote NoteOf(string actor) => new(actor, Reason: null, $"{Guid.NewGuid()}", Method: "token");
+
+    /// <summary>Prints <c>done</c> if the command took effect, and otherwise the reason.</summary>
+    private static async Task ExecuteAsync(IFailoverOperations operations, OperatorCommand command)
+    {
+        var result = await operations.ExecuteAsync(command);
+        Console.WriteLine(result.Done ? "done" : $"{result.Outcome}: {result.Message}");
+    }
+
+    private static async Task ApproveAsync(IFailoverOperations operations, string actor)
+    {
+        await foreach (var _ in operations.WatchAsync())
+        {
+            if (operations.FindElection(Shared)?.Request is { Candidate: not null } request)
+            {
+                await ExecuteAsync(
+                    operations, new OperatorCommand.Approve(Shared, request.Number, request.Revision, null, Force: false, NoteOf(actor)));
+                return;
+            }
+        }
+    }
+
+    private void ReadCommands(IFailoverOperations operations)
     {
         while (Console.In.ReadLine() is { } line)
         {
-            PoolStarver.Starve(TimeSpan.FromMilliseconds(int.Parse(line, CultureInfo.InvariantCulture)));
+            switch (line.Split(' '))
+            {
+                case ["starve", var milliseconds]:
+                    PoolStarver.Starve(TimeSpan.FromMilliseconds(int.Parse(milliseconds, CultureInfo.InvariantCulture)));
+                    break;
+                case ["flood"]:
+                    flood.Begin();
+                    break;
+                case ["flood-when-elected"]:
+                    flood.BeginWhenElected();
+                    break;
+                case ["end-flood"]:
+                    flood.End();
+                    break;
+                case ["hand-over", .. var target]:
+                    _ = ExecuteAsync(operations, new OperatorCommand.HandOverLeadership(Shared, target.FirstOrDefault(), NoteOf("alice")));
+                    break;
+                case ["approve", var actor]:
+                    _ = ApproveAsync(operations, actor);
+                    break;
+                default:
+                    throw new InvalidOperationException($"Unknown command '{line}'.");
+            }
         }
+
+        flood.End();
     }
 
     private IHost Build(string[] args, string member)
@@ -52,16 +100,30 @@ internal sealed class StarvingHost
         // Without the defaults, whose file watchers are limited in number.
         var builder = Host.CreateEmptyApplicationBuilder(new() { Args = [.. args, $"--Failover:Member={member}"] });
         builder.Logging.AddSystemdConsole(console => console.TimestampFormat = "HH:mm:ss.fff ");
+        builder.Logging.AddProvider(flood);
         builder.Services.AddSingleton(this);
         var failover = builder.Services.AddFailover(builder.Configuration);
-        var own = $"own-{member}";
-        failover.AddElection(own).AddLeaderService<ObservedService>(own);
+        if (builder.Configuration.GetValue("Own", true))
+        {
+            var own = $"own-{member}";
+            failover.AddElection(own).AddLeaderService<ObservedService>(own);
+        }
+
         if (builder.Configuration.GetValue<bool>("Shared"))
         {
-            failover.AddElection(Shared).AddLeaderService<ObservedService>(Shared);
+            failover.AddElection(Shared, RequireApprovals).AddLeaderService<ObservedService>(Shared);
         }
 
         return builder.Build();
+
+        void RequireApprovals(ElectionOptions election)
+        {
+            if (builder.Configuration.GetValue<int>("Approvals") is > 0 and var approvals)
+            {
+                election.Promotion.Policy = PromotionPolicy.OperatorApprovedName;
+                election.Promotion.Approvals = approvals;
+            }
+        }
     }
 
     /// <summary>Prints each leadership until it has ended, followed by the member's view of the cluster.</summary>
