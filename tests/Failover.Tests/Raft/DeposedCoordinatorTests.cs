@@ -88,4 +88,27 @@ public sealed class DeposedCoordinatorTests
         await unreachable.Machine.UntilAsync("a", "b");
         Assert.True(unreachable.Log.Node.MayCampaign);
     }
+
+    [Fact]
+    public async Task A_starved_coordinator_that_accepts_no_connections_blames_its_thread_pool_and_not_its_address()
+    {
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
+        await cluster.StartAllAsync();
+        await cluster.ProposeAsync("a");
+        var starved = await cluster.CoordinatorAsync();
+        var raftTerm = starved.Log.RaftTerm;
+
+        starved.Observer.StarvedSince = TimeSpan.Zero;
+        cluster.Network.RefuseConnectionsTo(starved.Name);
+        var resignation = await starved.Logger.WaitForAsync(4068, $"Raft term {raftTerm} ");
+
+        // After the resignation, only the check for the warning probes the pool, and the third such check would log it.
+        var probes = starved.Observer.Probes;
+        await Eventually.TrueAsync(() => starved.Observer.Probes > probes + 3);
+
+        Assert.Contains("(ThreadPoolStarved)", resignation, StringComparison.Ordinal);
+        Assert.Empty(starved.Logger.Of(3103));
+        starved.Observer.StarvedSince = null;
+        await starved.Logger.WaitForAsync(3103);
+    }
 }

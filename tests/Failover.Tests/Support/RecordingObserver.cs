@@ -19,6 +19,12 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
         set;
     }
 
+    /// <summary>When a thread pool probe that never runs was queued, or null for no probe.</summary>
+    public TimeSpan? StarvedSince { get; set; }
+
+    /// <summary>How often the thread pool was probed.</summary>
+    public int Probes { get; private set; }
+
     public long? LeadsIn { get; private set; }
 
     public string? Coordinator { get; private set; }
@@ -34,6 +40,12 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
                 return [.. _events];
             }
         }
+    }
+
+    public TimeSpan? ProbeThreadPool()
+    {
+        Probes++;
+        return StarvedSince;
     }
 
     public void OnBecameCoordinator(long raftTerm) => Record($"became {raftTerm}", () => LeadsIn = raftTerm);

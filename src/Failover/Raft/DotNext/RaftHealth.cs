@@ -18,12 +18,16 @@ internal sealed class RaftHealth(
     ElectionBackoff backoff,
     IReadOnlyDictionary<string, MemberLink> links,
     InboundChannels inbound,
+    Func<TimeSpan?> probeThreadPool,
     Action<Exception> fail,
     ILogger logger,
     TimeProvider time)
 {
     /// <summary>Enough for the round trips to be measured after startup, when the JIT no longer delays them.</summary>
     private const int ChecksUntilFarApart = 10;
+
+    /// <summary>The first check queues a thread pool probe, and the others let a recovered pool accept connections.</summary>
+    private const int ChecksUntilUnreachable = 3;
 
     /// <summary>
     /// The check interval while there is a leader. Each check costs a dozen context switches. A long interval is safe, because a failed log
@@ -36,7 +40,8 @@ internal sealed class RaftHealth(
 
     private readonly long _began = time.GetTimestamp();
     private int _timesTooFar;
-    private bool _wasUnreachable;
+    private int _timesUnreachable;
+    private TimeSpan? _probeQueuedAt;
 
     public IAsyncDisposable Start() => new SupervisedLoop("Raft health", _ => CheckAsync(), time, logger)
     {
@@ -98,13 +103,21 @@ internal sealed class RaftHealth(
 
     private void WarnIfUnreachable()
     {
-        var isUnreachable = inbound.MissingFor >= UnreachableWarningDelay;
-        if (isUnreachable && !_wasUnreachable)
+        // A starved member accepts no connections, although its address is correct.
+        var isUnreachable = inbound.MissingFor >= UnreachableWarningDelay && !IsProbeStillWaiting();
+        _timesUnreachable = isUnreachable ? _timesUnreachable + 1 : 0;
+        if (_timesUnreachable == ChecksUntilUnreachable)
         {
             logger.NoVoterConnects(EndPointText.Format(settings.Members[settings.Self]));
         }
+    }
 
-        _wasUnreachable = isUnreachable;
+    /// <summary>Whether the thread pool probe of the previous check has not run yet. A timer can overtake the pool's queue.</summary>
+    private bool IsProbeStillWaiting()
+    {
+        var previous = _probeQueuedAt;
+        _probeQueuedAt = probeThreadPool();
+        return previous is not null && previous == _probeQueuedAt;
     }
 
     private InvalidOperationException? Diagnose()

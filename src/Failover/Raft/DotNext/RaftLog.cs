@@ -236,7 +236,8 @@ internal sealed class RaftLog : IReplicatedLog
     {
         var isTakingOffice = _member?.Leadership.Held is null;
         var hasUnappliedEntry = Volatile.Read(ref _proposals) > 0 || Storage.LastAppliedIndex < Storage.LastEntryIndex;
-        return isTakingOffice || hasUnappliedEntry || _port.LacksReaderThreads || _observer.NeedsSuccessor;
+        var mustAcceptVoters = _member?.Inbound.MissingFor > TimeSpan.Zero;
+        return isTakingOffice || hasUnappliedEntry || mustAcceptVoters || _port.LacksReaderThreads || _observer.NeedsSuccessor;
     }
 
     /// <summary>Creates the components in order and joins the cluster. They are disposed in reverse order.</summary>
@@ -290,7 +291,8 @@ internal sealed class RaftLog : IReplicatedLog
             .ConfigureAwait(false);
         Add(new RaftServer(_port, node, inbound));
         heartbeats.Wake();
-        var health = new RaftHealth(node, storage, _settings, voters, _backoff, links, inbound, _failure.Report, _logger, _time);
+        var health = new RaftHealth(
+            node, storage, _settings, voters, _backoff, links, inbound, _observer.ProbeThreadPool, _failure.Report, _logger, _time);
         Add(health.Start());
         Add(new EpochAnnouncer(_epochs, _settings, _probe).Start(_time, _logger));
 

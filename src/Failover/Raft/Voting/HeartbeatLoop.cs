@@ -134,7 +134,15 @@ internal sealed class HeartbeatLoop(
             return ResignationReason.NoMajority;
         }
 
-        return !isReachable() && node.Log.IsCommitted ? ResignationReason.Unreachable : null;
+        if (isReachable() || !node.Log.IsCommitted)
+        {
+            return null;
+        }
+
+        // A starved member accepts no connections, although its address is correct.
+        return threadPool.BusyFor >= settings.Timing.LowerElectionTimeout
+            ? ResignationReason.ThreadPoolStarved
+            : ResignationReason.Unreachable;
     }
 
     /// <returns>The maximum delay until the next check.</returns>
