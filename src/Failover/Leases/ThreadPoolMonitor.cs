@@ -28,8 +28,8 @@ internal sealed class ThreadPoolMonitor(TimeSpan lease, TimeSpan maxDelay, TimeP
     /// <summary>Whether a probe still waits after the maximum delay, so that this member must give up its lease.</summary>
     public bool IsStarvedTooLong => _latest is { HasRun: false } probe && probe.Delay > maxDelay;
 
-    /// <summary>A long maximum delay must not hide a starvation that outlasts the lease.</summary>
-    private TimeSpan ProbeInterval => new(Math.Min(maxDelay.Ticks / ProbesPerMaxDelay, lease.Ticks));
+    /// <summary>However long the maximum delay is, a starvation must be noticed once it has lasted a lease.</summary>
+    private TimeSpan ProbeInterval => new(Math.Min(maxDelay.Ticks / ProbesPerMaxDelay, lease.Ticks / 2));
 
     /// <summary>Returns the waiting probe, and queues one if none is waiting.</summary>
     public ThreadPoolProbe Probe()

@@ -96,6 +96,24 @@ public sealed class StarvedThreadPoolTests
     }
 
     [Fact]
+    public void A_starvation_is_noticed_within_a_lease_even_if_the_maximum_delay_is_long()
+    {
+        var (time, lease) = (new FakeTimeProvider(), TimeSpan.FromSeconds(2));
+        using var log = new LogRecorder();
+        using var metrics = new FailoverMetrics(() => null);
+        var monitor = new ThreadPoolMonitor(lease, TimeSpan.FromHours(1), time, metrics, log);
+        var lastResponsive = monitor.Probe();
+        Assert.True(SpinWait.SpinUntil(() => lastResponsive.HasRun, Eventually.Limit));
+
+        using var blocked = new BlockedThreadPool();
+        time.Advance(lease / 2);
+        monitor.Check();
+        time.Advance(lease / 2);
+
+        Assert.True(monitor.CreateReport()?.IsStarved(lease));
+    }
+
+    [Fact]
     public void All_callers_share_one_probe_whose_delay_is_reported_until_the_next_probe_has_run()
     {
         var time = new FakeTimeProvider();
