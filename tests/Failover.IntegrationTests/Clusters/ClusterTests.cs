@@ -40,8 +40,20 @@ public sealed class ClusterTests : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        await _cluster.DisposeAsync();
-        _work.AssertOneLeader();
+        var term = _cluster.Running.Select(member => member.Election(Election).Current.Term).DefaultIfEmpty().Max();
+        var hasLeaderChanged = term > 1;
+        await using (_cluster)
+        {
+            if (hasLeaderChanged)
+            {
+                await _work.WaitForWorkAfterAsync(term - 1);
+            }
+        }
+
+        if (hasLeaderChanged)
+        {
+            _work.AssertOneLeader();
+        }
     }
 
     [Fact]

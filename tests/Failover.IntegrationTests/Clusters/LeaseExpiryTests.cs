@@ -20,18 +20,14 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         });
     }
 
-    /// <summary>Waits for the first recorded work, because some tests end before a leader service starts.</summary>
+    /// <summary>Waits for the first recorded work, so that a successor's work can be compared with it.</summary>
     public async ValueTask InitializeAsync()
     {
         await _cluster.StartAsync();
         await _cluster.WaitUntilAsync(() => _work.HaveBegun, () => "nobody acts");
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await _cluster.DisposeAsync();
-        _work.AssertOneLeader();
-    }
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
     public async Task A_partitioned_leader_stops_by_itself_and_is_replaced()
@@ -47,6 +43,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         _cluster.Network.Heal();
         await _cluster.WaitUntilAsync(
             () => leader.Election(Election).Current.Term > leadership.Term, () => $"{leader.Name} does not know its successor");
+        await AssertOneLeaderAsync(leadership.Term);
     }
 
     [Fact]
@@ -65,7 +62,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         await _cluster.WaitUntilAsync(() => leadership.Token.IsCancellationRequested, () => "the token is not cancelled");
 
         _cluster.Network.Heal();
-        await _cluster.WaitForLeaderAsync(Election, leadership.Term);
+        await AssertOneLeaderAsync(leadership.Term);
     }
 
     [Fact]
@@ -81,6 +78,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         var next = await _cluster.WaitForLeaderAsync(Election, term);
 
         Assert.NotEqual(leader.Name, next.Name);
+        await AssertOneLeaderAsync(term);
     }
 
     [Fact]
@@ -92,7 +90,13 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         _cluster.Network.FailListener(leader.Name);
 
         await _cluster.WaitUntilAsync(() => !leadership.IsHeld, () => "the leadership is still held");
-        await _cluster.WaitForLeaderAsync(Election, leadership.Term);
+        await AssertOneLeaderAsync(leadership.Term);
+    }
+
+    private async Task AssertOneLeaderAsync(long endedTerm)
+    {
+        await _work.WaitForWorkAfterAsync(endedTerm);
+        _work.AssertOneLeader();
     }
 
     private IEnumerable<string> Others(string name) => _cluster.Names.Where(other => other != name);

@@ -69,10 +69,12 @@ public sealed class OneLeaderTests
             await cluster.WaitUntilAsync(
                 () => !held.IsHeld || (leader.Coordinator is { } next && next != coordinator),
                 () => $"{leader.Name} leads on and knows no coordinator");
-            if (!held.IsHeld)
+            if (held.IsHeld)
             {
-                await cluster.WaitForLeaderAsync(Election, held.Term);
+                await cluster.StopAsync(leader.Name);
             }
+
+            await work.WaitForWorkAfterAsync(held.Term);
         }
 
         work.AssertOneLeader();
@@ -103,7 +105,7 @@ public sealed class OneLeaderTests
             var term = cluster["n3"].Election(Election).Leadership!.Term;
             await cluster.WaitUntilAsync(() => work.HaveBegunIn(term), () => "the leader's service does not run");
             cluster.Network.BlackHole("n3");
-            await cluster.WaitForLeaderAsync(Election, term);
+            await work.WaitForWorkAfterAsync(term);
         }
 
         work.AssertOneLeader();

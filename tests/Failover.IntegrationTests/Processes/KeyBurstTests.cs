@@ -104,17 +104,15 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
         }
 
-        if (!_members.TryGetValue(_reports["n1"].Coordinator, out var coordinator))
-        {
-            // The role is already moving.
-            return;
-        }
-
+        MemberProcess? known = null;
+        await Eventually.TrueAsync(() => _members.TryGetValue(_reports["n1"].Coordinator, out known), Describe);
+        var coordinator = known!;
         var other = Replicas.First(name => name != coordinator.Name);
         coordinator.Send(ProcessSignal.Stop);
         try
         {
-            await Eventually.TrueAsync(() => _reports[other].Coordinator != coordinator.Name, Describe);
+            await Eventually.TrueAsync(
+                () => _reports[other].Coordinator is var next && next != coordinator.Name && _members.ContainsKey(next), Describe);
         }
         finally
         {

@@ -58,11 +58,15 @@ public sealed class WorkIntervals
         }
     }
 
-    /// <summary>Asserts one leader at a time and rising terms: all work of a term precedes all work of the next.</summary>
+    /// <summary>Waits until the leader of a later term has acted. A member leads before its service starts.</summary>
+    public Task WaitForWorkAfterAsync(long term) =>
+        Eventually.TrueAsync(() => _work.Any(act => act.Term > term), () => $"no leader has acted after term {term}");
+
+    /// <summary>Asserts that the leadership changed, and that all work of each term precedes all work of the next.</summary>
     public void AssertOneLeader()
     {
         var terms = _work.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();
-        Assert.NotEmpty(terms);
+        Assert.True(terms.Length >= 2, $"Work was recorded in {terms.Length} terms, so there was no change of leader to check.");
         foreach (var (earlier, later) in terms.Zip(terms.Skip(1)))
         {
             Assert.True(

@@ -231,7 +231,10 @@ public sealed class UpgradeTests
 
     internal static void AssertOneLeader(IEnumerable<HeldTime> times)
     {
-        foreach (var election in times.GroupBy(time => time.Election))
+        var elections = times.GroupBy(time => time.Election).ToArray();
+        Assert.True(
+            elections.Any(election => election.DistinctBy(time => time.Term).Count() >= 2), "There was no change of leader to check.");
+        foreach (var election in elections)
         {
             var ended = 0L;
             foreach (var term in election.GroupBy(time => time.Term).OrderBy(term => term.Key))
