@@ -44,11 +44,24 @@ internal sealed class AllButRenewals : Sampler
 }
 
 /// <summary>Runs only on the leader.</summary>
-internal sealed class Jobs : LeaderService
+internal sealed partial class Jobs(ILogger<Jobs> logger) : LeaderService
 {
     protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
-        Console.WriteLine($"leading in term {leadership.Term}");
-        await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+        LogStarted(leadership.Term);
+        try
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+        }
+        finally
+        {
+            LogStopped(leadership.Term);
+        }
     }
+
+    [LoggerMessage(1, LogLevel.Information, "leading in term {Term}")]
+    private partial void LogStarted(long term);
+
+    [LoggerMessage(2, LogLevel.Information, "stopped in term {Term}")]
+    private partial void LogStopped(long term);
 }

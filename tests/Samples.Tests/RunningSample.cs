@@ -144,7 +144,7 @@ internal sealed class RunningSample : IAsyncDisposable
     }
 
     private static long TermOf(string line) =>
-        line.StartsWith(Leading, StringComparison.Ordinal) ? long.Parse(line[Leading.Length..], CultureInfo.InvariantCulture) : 0;
+        line.Split(Leading) is [_, var term] ? long.Parse(term, CultureInfo.InvariantCulture) : 0;
 
     /// <param name="line">Null when one of its streams has ended, and so has the sample.</param>
     private void Keep(string? line)
