@@ -32,7 +32,7 @@ jobs:
           version=$(dotnet msbuild src/Failover -getProperty:VersionPrefix)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "The tag is $GITHUB_REF_NAME, but VersionPrefix is $version."; exit 1; }
       - run: dotnet pack src/Packages.slnf -c Release -o packages
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: packages/*
@@ -42,17 +42,24 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Native AOT does not compile across operating systems. A Linux executable needs at least the glibc that it was built with.
+        # Native AOT does not compile across operating systems. A Linux executable needs the symbols of the glibc that it was built
+        # with, so an older container keeps that floor below the runner's.
         include:
-          - { runtime: linux-x64, os: ubuntu-22.04 }
-          - { runtime: linux-arm64, os: ubuntu-22.04-arm }
+          - { runtime: linux-x64, os: ubuntu-24.04, container: "ubuntu:22.04" }
+          - { runtime: linux-arm64, os: ubuntu-24.04-arm, container: "ubuntu:22.04" }
           - { runtime: osx-arm64, os: macos-latest }
           - { runtime: win-x64, os: windows-latest }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     timeout-minutes: 45
     env:
       RUNTIME: ${{ matrix.runtime }}
     steps:
+      - name: Install the container's build tools
+        if: runner.os == 'Linux'
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends binutils ca-certificates clang curl git libicu70 python3 zlib1g-dev
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
@@ -61,6 +68,11 @@ jobs:
           global-json-file: global.json
       - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native
       - run: native/failover --version
+      - name: Check that glibc 2.34 suffices
+        if: runner.os == 'Linux'
+        run: |
+          needed=$({ objdump --dynamic-syms native/failover | grep -o 'GLIBC_[0-9.]*'; echo GLIBC_2.34; } | sort --version-sort | tail -n 1)
+          [ "$needed" = GLIBC_2.34 ] || { echo "The executable needs $needed."; exit 1; }
       - if: runner.os == 'Linux'
         run: .ci/native native/failover
       - name: Archive
@@ -73,7 +85,7 @@ jobs:
           else
             tar -czf "../archives/failover-$RUNTIME.tar.gz" failover LICENSE
           fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runtime }}
           path: archives/*
@@ -86,7 +98,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           path: files
           merge-multiple: true
