@@ -44,6 +44,26 @@ public sealed class ReleaseTests
         Assert.Contains("n2 leads dispatcher in term 6.", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, "Review and decide: failover approve")]
+    [InlineData(true, "After you have fixed the error: failover approve")]
+    public async Task The_status_shows_the_error_of_a_failed_service_before_it_advises_approval(bool keepsFailing, string advice)
+    {
+        var election = FakeCluster.Vacant() with
+        {
+            Cause = VacancyCause.ServiceFailed,
+            WhyVacant = "leader service Worker failed: no schema",
+            ServiceKeepsFailing = keepsFailing,
+        };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        await tool.RunAsync("status");
+
+        Assert.Contains("Cause: leader service Worker failed: no schema.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains(advice, tool.Out.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_status_names_the_removal_of_a_deleted_key_that_its_request_keeps()
     {
