@@ -38,8 +38,13 @@ internal sealed partial class TenantFile(IConfiguration configuration) : IElecti
                 "Type the line again, and save the file as UTF-8.");
         }
 
-        return tenant.Contains(" #", StringComparison.Ordinal) || tenant.Contains('\t', StringComparison.Ordinal)
-            ? throw new InvalidDataException($"Line {number} of the tenant file is ambiguous: '{tenant}'. Put ' # ' before a comment.")
+        if (tenant.Contains(" #", StringComparison.Ordinal) || tenant.Contains('\t', StringComparison.Ordinal))
+        {
+            throw new InvalidDataException($"Line {number} of the tenant file is ambiguous: '{tenant}'. Put ' # ' before a comment.");
+        }
+
+        return tenant.Any(char.IsControl)
+            ? throw new InvalidDataException($"Line {number} of the tenant file has a control character, such as a color code. Type it again.")
             : tenant;
     }
 

@@ -71,6 +71,7 @@ public sealed class SampleTests
     [InlineData("acme\r\nn\0e\0w\0\r\0\n\0", "Line 2 of the tenant file is in another encoding")]
     [InlineData("\u00FF\u00FEa\0\r\0\n\0next\r\n", "Line 2 of the tenant file is in another encoding")]
     [InlineData("acme\nglobex #2\n", "Line 2 of the tenant file is ambiguous")]
+    [InlineData("acme\n\e[32mglobex\e[0m\n", "Line 2 of the tenant file has a control character")]
     public async Task Tenants_names_a_line_that_it_cannot_read_and_starts_no_tenant(string bytes, string message)
     {
         using var directory = new TempDirectory();
