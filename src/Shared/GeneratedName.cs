@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Failover.Operations;
 
 namespace Failover.Shared;
 

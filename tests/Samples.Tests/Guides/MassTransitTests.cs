@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Failover;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
