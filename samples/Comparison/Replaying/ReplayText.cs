@@ -77,8 +77,8 @@ internal static class ReplayText
     public static ReplayFrame VoteRequest(MemberEvent step, bool skipsPreVote) => new(
         "Vote",
         $"{step.Member} asks for votes in Raft term {step.RaftTerm}{(skipsPreVote ? ", with no pre-vote" : "")}",
-        "Each member has one vote in it. In textbook Raft, a candidate votes for itself first. Here its own vote stays pending until it " +
-        "takes office.");
+        "Each member has one vote per Raft term. In textbook Raft, a candidate votes for itself first. Here its own vote stays pending " +
+        "until it takes office.");
 
     public static ReplayFrame LateRequest(MemberEvent step, string rival) => new(
         "Vote",

@@ -164,9 +164,9 @@ internal static class HtmlReport
         small{color:var(--soft);font-weight:400;font-size:.8em}
         #ask p{margin:0}#ask h2{font-size:1.7rem;line-height:1.2;margin:1.1rem 0 .2rem}
         .cost{display:flex;align-items:center;gap:1rem}.cost input{flex:1;min-width:0;height:2rem}
-        .cost output{width:7rem;font-size:2rem;font-weight:700;text-align:right}
+        .cost output{width:9rem;white-space:nowrap;font-size:2rem;font-weight:700;text-align:right}
         #ask .caption{display:flex;flex-wrap:wrap;gap:0 1.5rem;margin:.6rem 0 .1rem;color:var(--soft)}.caption b{margin-right:auto}
-        .policy{display:grid;grid-template-columns:minmax(0,1fr) 4rem;gap:0 1rem;align-items:center;padding:.3rem 0;line-height:1.3}
+        .policy{display:grid;grid-template-columns:minmax(0,1fr) 5.5rem;gap:0 1rem;align-items:center;padding:.3rem 0;line-height:1.3}
         .policy b{display:block;color:var(--c);font-size:1.25rem}.policy p:first-child{grid-column:1/-1}
         .bar{display:flex;height:1.8rem}.minutes{color:var(--c);font-size:1.7rem;font-weight:700;text-align:right}
         .bar i{background:var(--c)}.mistakes{opacity:.35}.caption .key{--c:var(--soft);height:.8rem;margin-bottom:0}

@@ -14,7 +14,10 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
 
     private readonly ConcurrentQueue<string> _output = new();
     private readonly TaskCompletionSource<string> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly HttpClient _http = new();
+
+    /// <summary>Closes an event stream at once instead of draining it, because a phone may have only a few connections.</summary>
+    private readonly HttpClient _http = new(new SocketsHttpHandler { ResponseDrainTimeout = TimeSpan.Zero });
+
     private MemberProcess? _process;
 
     /// <summary>Starts the program on the first call, and returns the URL of its page once the lesson can begin.</summary>
