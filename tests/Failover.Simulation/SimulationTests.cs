@@ -102,7 +102,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "led by a non-voting member",
         "starved coordinator resigned for a closed channel",
         "starved coordinator resigned for an entry",
-        "starved member stopped renewing",
         "state followed elsewhere",
         "state followed: a snapshot",
         "state followed: entries",
@@ -218,6 +217,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
                 "lease kept across a reset despite a starved coordinator",
                 "starved coordinator resigned for a closed channel",
                 "coordinator stayed during a spike",
+                "starved member stopped renewing",
                 "step-down waited for a starved member",
             ],
             mark => Assert.True(coverage[mark] >= seeds / StarvationRun.Episodes, $"{mark}: {coverage[mark]} times"));

@@ -178,7 +178,8 @@ internal sealed class OutputHandler(MemberProcess process)
         }
 
         World.History.Sent(process, message);
-        process.Send(channel, message is SessionMessage.Renew renewal ? renewal with { ThreadPool = process.Pool.CreateReport() } : message);
+        var sent = message is SessionMessage.Renew renewal ? renewal with { ThreadPool = process.Pool.CreateReport() } : message;
+        process.Send(channel, sent);
     }
 
     private static Reachability ReachabilityOf(ProbeResponse response) =>

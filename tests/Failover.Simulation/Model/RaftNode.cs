@@ -222,7 +222,7 @@ internal sealed class RaftNode
         }
     }
 
-    /// <summary>Sends a request that needs the receiver's thread pool, and calls back once: with null if there is no response in time.</summary>
+    /// <summary>Sends a request that needs the receiver's thread pool, and calls back once: with null after a timeout.</summary>
     public void Send(string member, TimeSpan timeout, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse?> onResponse)
     {
         var isPending = true;

@@ -9,12 +9,13 @@ namespace Failover.Simulation.Runs;
 /// </summary>
 internal sealed class StarvationRun(World world, Prng random)
 {
-    public const int Episodes = 7;
+    public const int Episodes = 8;
 
     private const long Second = 1_000_000;
     private const long Lease = 2 * Second;
 
-    private MemberProcess Coordinator => world.Processes.Where(process => process.Coordinator.IsLeading).MaxBy(process => process.Coordinator.RaftTerm)!;
+    /// <summary>A starved coordinator does not know yet that it has a successor.</summary>
+    private MemberProcess Coordinator => world.Processes.MaxBy(process => process.Coordinator.RaftTerm)!;
 
     private MemberProcess? Leader => world.Processes.FirstOrDefault(process => process.Leaderships.IsHeld("e1", out _));
 
@@ -76,6 +77,7 @@ internal sealed class StarvationRun(World world, Prng random)
             CrashVoterWithStarvedCoordinator,
             ResetChannelDuringSpike,
             StarveIdleCoordinator,
+            StarveLeaderBeyondLimit,
             StarveMemberWhileCoordinatorLeads,
         ];
         episodes[episode]();
@@ -113,7 +115,7 @@ internal sealed class StarvationRun(World world, Prng random)
         MemberProcess[] healthy = [.. world.Processes.Where(process => process != coordinator)];
         StarveUntilNoticed(coordinator);
 
-        KeepsSessions(healthy, () =>
+        KeepsSessions(healthy, keepsCoordinator: false, () =>
         {
             random.Pick(healthy).BreakChannels();
             Wait(2 * Lease);
@@ -121,7 +123,7 @@ internal sealed class StarvationRun(World world, Prng random)
         world.Coverage.Mark("lease kept across a reset despite a starved coordinator");
     }
 
-    /// <summary>The starvation ends before the crashed voter's session expires, so a coordinator that cannot be replaced must stay.</summary>
+    /// <summary>The starvation ends before the crashed voter's session expires. Of three voters, the coordinator must stay.</summary>
     private void CrashVoterWithStarvedCoordinator()
     {
         var (coordinator, leader) = (Coordinator, Leader!);
@@ -129,11 +131,11 @@ internal sealed class StarvationRun(World world, Prng random)
         coordinator.Pool.Starve(4 * Second);
         Wait(2_400_000);
 
-        KeepsSessions([leader], () =>
+        KeepsSessions([leader], keepsCoordinator: world.Hosts.Count == 3, () =>
         {
             follower.Die(silently: false);
             Wait(2 * Lease);
-        }, keepsCoordinator: world.Hosts.Count == 3);
+        });
     }
 
     /// <summary>The spike ends before the disconnected standby's session expires, so no entry is needed during it.</summary>
@@ -148,20 +150,31 @@ internal sealed class StarvationRun(World world, Prng random)
             world.Scheduler.After(stagger, () => process.Pool.Starve(resetAt + 1_700_000 - stagger));
         }
 
-        KeepsSessions([leader], () =>
+        KeepsSessions([leader], keepsCoordinator: true, () =>
         {
             Wait(resetAt);
             standby.BreakChannels();
             Wait(2 * Lease);
-        }, keepsCoordinator: true);
+        });
         world.Coverage.Mark("coordinator stayed during a spike");
     }
 
-    private void StarveIdleCoordinator() => KeepsSessions([.. world.Processes], () =>
+    private void StarveIdleCoordinator() => KeepsSessions([.. world.Processes], keepsCoordinator: true, () =>
     {
         Coordinator.Pool.Starve(8 * Second);
         Wait(10 * Second);
-    }, keepsCoordinator: true);
+    });
+
+    private void StarveLeaderBeyondLimit()
+    {
+        var leader = Leader!;
+        leader.Pool.Starve(10 * Lease);
+        KeepsSessions([leader], keepsCoordinator: true, () => Wait(5 * Lease));
+
+        Wait(2 * Lease);
+
+        Require(Leader is { } successor && successor != leader, "the starved leader was not replaced");
+    }
 
     private void StarveMemberWhileCoordinatorLeads()
     {
@@ -169,11 +182,11 @@ internal sealed class StarvationRun(World world, Prng random)
         HandOverTo(coordinator);
         Wait(3 * Second);
 
-        KeepsSessions([.. world.Processes], () =>
+        KeepsSessions([.. world.Processes], keepsCoordinator: true, () =>
         {
             random.Pick([.. world.Processes]).Pool.Starve(9 * Second);
             Wait(12 * Second);
-        }, keepsCoordinator: true);
+        });
 
         Wait(10 * Second);
         Require(Coordinator != coordinator, "the coordinator did not step down after the starvation");
@@ -181,13 +194,13 @@ internal sealed class StarvationRun(World world, Prng random)
     }
 
     /// <summary>Checks that the members keep their sessions during an action, and optionally that the coordinator keeps its role.</summary>
-    private void KeepsSessions(MemberProcess[] members, Action action, bool keepsCoordinator = false)
+    private void KeepsSessions(MemberProcess[] members, bool keepsCoordinator, Action action)
     {
         SessionId[] sessions = [.. members.Select(member => member.Session.Id)];
         var raftTerm = Coordinator.Coordinator.RaftTerm;
         action();
         Require(members.Select(member => member.Session.Id).SequenceEqual(sessions), "a member lost its lease");
-        Require(!keepsCoordinator || Coordinator?.Coordinator.RaftTerm == raftTerm, "the coordinator resigned");
+        Require(!keepsCoordinator || Coordinator.Coordinator.RaftTerm == raftTerm, "the coordinator resigned");
     }
 
     /// <summary>Starves a member for four leases, and waits until its renewals must have reported that.</summary>
