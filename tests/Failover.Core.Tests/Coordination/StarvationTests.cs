@@ -7,7 +7,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class StarvationTests
 {
     private static readonly ThreadPoolReport Prompt = new(DelayMs: 0, AgeMs: 250);
-    private static readonly ThreadPoolReport Starved = new(DelayMs: 1_000, AgeMs: 2_000);
+    private static readonly ThreadPoolReport Starved = new(DelayMs: 1_250, AgeMs: 2_250);
 
     [Theory]
     [InlineData(999, "b")]
@@ -109,16 +109,16 @@ public sealed class StarvationTests
 
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
         Assert.True(NeedsSuccessor(coordinator, Starved));
-        Assert.False(NeedsSuccessor(coordinator, Starved with { DelayMs = 999 }));
+        Assert.False(NeedsSuccessor(coordinator, Starved with { DelayMs = 1_249 }));
 
         coordinator.SendHello("a");
         Assert.False(NeedsSuccessor(coordinator, Starved));
     }
 
     [Theory]
-    [InlineData(199, 1_000, true)]
-    [InlineData(200, 1_000, false)]
-    [InlineData(0, 1_001, false)]
+    [InlineData(199, 1_250, true)]
+    [InlineData(200, 1_250, false)]
+    [InlineData(0, 1_251, false)]
     public void A_voter_counts_as_an_elector_only_with_a_prompt_probe_since_the_starvation_began(int delayMs, int ageMs, bool counts)
     {
         var coordinator = Disconnected(b: new ThreadPoolReport(delayMs, ageMs));

@@ -9,9 +9,6 @@ internal sealed class ThreadPoolModel(MemberProcess process)
     /// <summary>The default <c>MaxThreadPoolDelay</c>, as a multiple of the default lease.</summary>
     private const int MaxDelayInLeases = 5;
 
-    /// <summary>How long a coordinator waits for its pool before it resigns.</summary>
-    private static readonly TimeSpan HangTimeout = 2 * Timing.Default.UpperElectionTimeout;
-
     private readonly Queue<Action> _waiting = [];
     private int _spikes;
 
@@ -82,10 +79,10 @@ internal sealed class ThreadPoolModel(MemberProcess process)
         var needsSuccessor = process.Coordinator.NeedsSuccessor(CreateReport(), HasRaftChannel, process.Now);
         var isNeeded = needsSuccessor || HoldsProposal || !process.Coordinator.IsLeading;
         _neededSince = isNeeded ? _neededSince ?? process.Now : null;
-        var mustResign = process.Now - _neededSince >= HangTimeout;
+        var mustResign = process.Now - _neededSince >= (needsSuccessor ? 1 : 2) * Timing.Default.UpperElectionTimeout;
         if (mustResign)
         {
-            process.World.Coverage.Mark(needsSuccessor ? "starved coordinator resigned for a closed channel" : "starved coordinator resigned for an entry");
+            process.World.Coverage.Mark($"starved coordinator resigned for {(needsSuccessor ? "a closed channel" : "an entry")}");
         }
 
         return mustResign;

@@ -42,13 +42,20 @@ internal sealed class StarvationTracker(TermContext context)
     /// <inheritdoc cref="Coordinator.NeedsSuccessor" />
     public bool NeedsSuccessor(ThreadPoolReport own, Func<string, bool> hasRaftChannel)
     {
-        // Only the thread pool can accept the member's next connection, or confirm its crash.
-        if (!own.IsStarved(context.Settings.Timing.Lease) || context.OpenSessions.All(session => context.Links.Of(session.Id) is not null))
+        // Voters that the same spike has starved need up to a probe interval and a renewal interval to report that.
+        var (timing, delay) = (context.Settings.Timing, TimeSpan.FromMilliseconds(own.DelayMs));
+        if (delay < (timing.Lease / 2) + timing.RenewalInterval)
         {
             return false;
         }
 
-        var starvedSince = context.Now - TimeSpan.FromMilliseconds(own.DelayMs);
+        // Only a member without a channel needs the thread pool, to accept its next connection or to confirm its crash.
+        if (context.OpenSessions.All(session => context.Links.Of(session.Id) is not null))
+        {
+            return false;
+        }
+
+        var starvedSince = context.Now - delay;
         var electors = _reports.Keys.Count(session =>
             IsVoter(session) && !IsSelf(session) && hasRaftChannel(session.Member) && CouldVote(session, starvedSince));
         return electors >= Quorum;

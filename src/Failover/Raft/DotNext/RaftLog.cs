@@ -276,7 +276,8 @@ internal sealed class RaftLog : IReplicatedLog
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
 
         // An idle coordinator does not depend on the pool, so it wakes no pool thread for this.
-        var threadPool = Watch(() => NeedsThreadPool() ? _observer.ProbeThreadPool() : null);
+        var threadPool = new HangWatch(
+            () => NeedsThreadPool() ? _observer.ProbeThreadPool() : null, StarvationTimeout, _settings.Timing.HeartbeatInterval, _time);
         var heartbeats = Add(new HeartbeatLoop(node, timer, _settings, _failure, driver, disk, threadPool, IsReachable, queued, _time));
         heartbeats.Start();
 
@@ -301,6 +302,9 @@ internal sealed class RaftLog : IReplicatedLog
         HangWatch Watch(Func<TimeSpan?> busySince) => new(busySince, HangTimeout, _settings.Timing.HeartbeatInterval, _time);
 
         TimeSpan HangTimeout() => (_settings.HungDriverTimeout * _backoff.Factor) + (8 * storage.FlushTime);
+
+        // A disconnected member's lease is about to expire. The wait only lets a crashed voter's Raft channel close as well.
+        TimeSpan StarvationTimeout() => _observer.NeedsSuccessor ? _settings.Timing.UpperElectionTimeout : HangTimeout();
 
         TPart Add<TPart>(TPart part)
             where TPart : IAsyncDisposable
