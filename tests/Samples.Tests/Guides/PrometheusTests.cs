@@ -25,22 +25,28 @@ public sealed partial class PrometheusTests
         var data = Directory.CreateTempSubdirectory("failover-metrics-");
         var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
-        builder.Services.AddFailover(options => options.DataDirectory = data.FullName).AddElection("dispatcher");
+        builder.Services.AddFailover(options => options.DataDirectory = data.FullName)
+            .AddElection("dispatcher")
+            .AddElectionGroup("tenant")
+            .UseKeys<NoTenants>("tenant", TimeSpan.FromMinutes(1))
+            .AddAuditFile(Path.Combine(data.FullName, "audit.jsonl"));
         builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("Failover").AddPrometheusExporter());
         string text;
         await using (var app = builder.Build())
         {
             app.MapPrometheusScrapingEndpoint();
             await app.StartAsync(Cancelled);
-            await app.Services.GetRequiredService<ILeaderElection>().WaitForLeadershipAsync(Cancelled);
+            await app.Services.GetRequiredKeyedService<ILeaderElection>("dispatcher").WaitForLeadershipAsync(Cancelled);
             using var client = new HttpClient();
             var address = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
             using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+            string[] awaited =
+                ["failover_leadership_held{", "failover_promotions_total{", "failover_key_source_failing{", "failover_audit_sink_failing{"];
             do
             {
                 text = await client.GetStringAsync($"{address}/metrics", patience.Token);
             }
-            while (!text.Contains("failover_leadership_held{", StringComparison.Ordinal) || !text.Contains("failover_promotions_total{", StringComparison.Ordinal));
+            while (!awaited.All(series => text.Contains(series, StringComparison.Ordinal)));
         }
 
         data.Delete(recursive: true);
@@ -91,6 +97,12 @@ public sealed partial class PrometheusTests
         }
     }
 
-    [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|alert_result|cause|pause)\b)\w+")]
+    [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|sink|alert_result|cause|pause)\b)\w+")]
     private static partial Regex Metric();
+
+    private sealed class NoTenants : IElectionKeySource
+    {
+        public Task<IReadOnlyCollection<string>> GetKeysAsync(CancellationToken cancellationToken) =>
+            Task.FromResult<IReadOnlyCollection<string>>([]);
+    }
 }
