@@ -78,7 +78,10 @@ spec:
             # Keep Members as it is when you scale up. A further pod joins, and "failover members add" records this address.
             - { name: Failover__ClusterAddress, value: "$(Failover__Member).shop-members:7101" }
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
-            - { name: Failover__AdvertisedAddress, value: "http://$(Failover__Member).shop-members:8080" }
+            - name: POD_NAMESPACE
+              valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            # Clients are redirected here while this pod leads, so it must resolve in their namespaces as well.
+            - { name: Failover__AdvertisedAddress, value: "http://$(Failover__Member).shop-members.$(POD_NAMESPACE).svc:8080" }
             - { name: Failover__DataDirectory, value: /data }
             - { name: AuditTrail__File, value: /data/audit.jsonl } # The application passes this to AddAuditFile.
             - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.

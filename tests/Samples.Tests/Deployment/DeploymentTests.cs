@@ -44,6 +44,10 @@ public sealed class DeploymentTests
         Assert.All(container.Env, variable => Assert.Matches("^[A-Za-z0-9_]+$", variable.Name));
     }
 
+    [Fact]
+    public void A_voter_advertises_an_address_that_includes_its_namespace() =>
+        Assert.Equal("http://shop-1.shop-members.sales.svc:8080", Deployments.OptionsOf(Deployments.EnvironmentOfVoter(1)).AdvertisedAddress);
+
     [Theory]
     [InlineData("shop.yaml")]
     [InlineData("voters.yaml")]

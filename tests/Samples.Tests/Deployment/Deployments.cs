@@ -40,6 +40,7 @@ internal static class Deployments
                 null => resolved.Aggregate(
                     variable.Value ?? "", (value, earlier) => value.Replace($"$({earlier.Key})", earlier.Value, StringComparison.Ordinal)),
                 { FieldRef.FieldPath: "metadata.name" } => pod,
+                { FieldRef.FieldPath: "metadata.namespace" } => "sales",
                 { FieldRef.FieldPath: "status.podIP" } => podIp,
                 { SecretKeyRef.Key: "admin" } => Token,
                 { SecretKeyRef.Key: { } key } => $"{key}-{Token}",
