@@ -20,7 +20,8 @@ internal static class KeySourceText
         if (alike[0].Kind == KeySourceProblemKind.Failing)
         {
             return $"{source} is failing on {Locate(alike)}. A member joins no keys while its source fails. "
-                + "Fix the error that its log shows as event 1440 or 1441, and it retries by itself.";
+                + "Fix the error that its log shows as event 1440 or 1441, and it retries by itself. "
+                + "Do not restart the replicas meanwhile, because a new process has no keys.";
         }
 
         return $"{source} suddenly returned an empty list on {List(alike.Select(problem => problem.Member))}. "

@@ -16,10 +16,21 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     /// <summary>The <see cref="CauseOf"/> of the elections, or null if the line combines several causes.</summary>
     public string? Cause { get; init; }
 
-    /// <summary>Names the first election whose leader service failed, with the error; null if there is none.</summary>
-    public string? Detail => Elections.FirstOrDefault(one => one.Cause == VacancyCause.ServiceFailed) is { WhyVacant: not null } failed
-        ? $"{ElectionNames.Display(failed.Name)}: {failed.WhyVacant}."
-        : null;
+    /// <summary>Names the first election whose leader service failed, with the error, or else the first pause; null otherwise.</summary>
+    public string? Detail
+    {
+        get
+        {
+            if (Elections.FirstOrDefault(one => one.Cause == VacancyCause.ServiceFailed) is { WhyVacant: not null } failed)
+            {
+                return $"{ElectionNames.Display(failed.Name)}: {failed.WhyVacant}.";
+            }
+
+            return Elections[0] is { Pause: { } pause } paused
+                ? $"{ElectionNames.Display(paused.Name)} is {VacancyText.Of(pause)}."
+                : null;
+        }
+    }
 
     /// <summary>The command that addresses the obstacle: <c>approve</c>, <c>resume</c> or <c>explain</c>.</summary>
     public string Command => Obstacle switch
@@ -67,10 +78,12 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
         _ => DescribeLastLeader(election, drained),
     };
 
-    private static string? SharedLeader(IEnumerable<ElectionStatus> elections) =>
+    /// <summary>The member that led all of the elections last, or null if they had none or several.</summary>
+    public static string? SharedLeader(IEnumerable<ElectionStatus> elections) =>
         elections.Select(LastLeader).Distinct().Take(2).ToArray() is [var only] ? only : null;
 
-    private static string DescribeLastLeader(ElectionStatus election, IReadOnlySet<string> drained) =>
+    /// <summary>Describes how the last leadership ended, for example <c>web1 shut down</c>.</summary>
+    public static string DescribeLastLeader(ElectionStatus election, IReadOnlySet<string> drained) =>
         LastLeader(election) is not { } member ? VacancyText.WhileVacant(election.Cause) : election.Cause switch
         {
             VacancyCause.CrashConfirmed => $"{member} crashed",
@@ -83,7 +96,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             VacancyCause.Unhealthy => $"{member} became unhealthy",
             VacancyCause.ServiceFailed => $"{member}'s leader service failed",
             VacancyCause.SessionReplaced => $"{member} rejoined",
-            VacancyCause.Operator => $"{member} was removed by an operator",
+            VacancyCause.Operator => $"{member}'s leadership was ended by an operator",
             var cause => VacancyText.WhileVacant(cause),
         };
 

@@ -19,6 +19,9 @@ internal static class VacancyText
         _ => cause.ToString(),
     };
 
+    /// <summary>For example <c>paused by alice (data migration)</c>.</summary>
+    public static string Of(Pause pause) => $"paused by {pause.By.Actor}{(pause.By.Reason is null ? "" : $" ({pause.By.Reason})")}";
+
     /// <summary>Describes the vacancy before a term. A release that was followed by a gap is not shown as a handover.</summary>
     public static string Before(VacancyCause cause, double? vacantMs) =>
         cause == VacancyCause.HandedOver && vacantMs > 0 ? WhileVacant(cause) : Of(cause);

@@ -22,7 +22,12 @@ internal static class ElectionGrid
     public static IEnumerable<string> CountStates(ElectionTotals totals)
     {
         (int Count, string State)[] states =
-            [(totals.Requests, "awaiting approval"), (totals.Paused, "paused"), (totals.Handovers, "in a handover")];
+        [
+            (totals.Requests - totals.RequestsWithoutCandidate, "awaiting approval"),
+            (totals.RequestsWithoutCandidate, "awaiting a candidate and then approval"),
+            (totals.Paused, "paused"),
+            (totals.Handovers, "in a handover"),
+        ];
         return states.Where(state => state.Count > 0).Select(state => $"{Words.Number(state.Count)} {state.State}");
     }
 

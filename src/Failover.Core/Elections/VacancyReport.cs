@@ -83,8 +83,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         if (election.Pause is { } pause)
         {
-            var reason = pause.By.Reason is null ? "" : $" ({pause.By.Reason})";
-            return new Obstacle($"it is paused by {pause.By.Actor}{reason}", $"resume {election.Name}");
+            return new Obstacle($"it is {VacancyText.Of(pause)}", $"resume {election.Name}");
         }
 
         if (election.HandOver is not null)

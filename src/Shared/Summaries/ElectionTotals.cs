@@ -11,6 +11,9 @@ namespace Failover.Shared;
 internal sealed record ElectionTotals(
     int Elections, int Led, int Requests, int Paused, int Handovers, string? LongestVacancy, DateTimeOffset? VacantSince)
 {
+    /// <summary>Those of <see cref="Requests"/> that cannot be approved yet, because they propose no candidate.</summary>
+    public int RequestsWithoutCandidate { get; init; }
+
     public static ElectionTotals Of(IReadOnlyList<ElectionStatus> elections, bool isOutage)
     {
         var longest = elections.Where(election => election.Leader is null).MinBy(VacancyTime.Since);
@@ -21,6 +24,9 @@ internal sealed record ElectionTotals(
             elections.Count(election => election.Pause is not null),
             isOutage ? 0 : elections.Count(election => election.HandOver is not null),
             longest?.Name,
-            longest is null ? null : VacancyTime.Since(longest));
+            longest is null ? null : VacancyTime.Since(longest))
+        {
+            RequestsWithoutCandidate = isOutage ? 0 : elections.Count(election => election.Request is { Candidate: null }),
+        };
     }
 }

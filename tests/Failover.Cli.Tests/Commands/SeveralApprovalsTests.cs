@@ -52,6 +52,17 @@ public sealed class SeveralApprovalsTests
     }
 
     [Fact]
+    public async Task The_status_does_not_count_requests_without_a_candidate_as_awaiting_approval()
+    {
+        await using var member = await StartAsync(Tenants(Request() with { Candidate = null }));
+
+        var output = await RunAsync(member, "status");
+
+        Assert.Contains("3 awaiting a candidate and then approval", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("3 awaiting approval", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_status_shows_a_drain_that_awaits_another_operator()
     {
         var drain = new PendingPlan { Member = "n2", ApprovedBy = ["alice"], ApprovalsNeeded = 2, ExpiresAt = FakeCluster.Now.AddHours(1) };

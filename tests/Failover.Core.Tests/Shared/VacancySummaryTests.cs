@@ -28,7 +28,7 @@ public sealed class VacancySummaryTests
     [InlineData(VacancyCause.HandedOver, "the host is stopping", "web1 shut down")]
     [InlineData(VacancyCause.HandedOver, "the member stops", "web1 shut down")]
     [InlineData(VacancyCause.HandedOver, "the member left the election", "web1 stepped down")]
-    [InlineData(VacancyCause.Operator, null, "web1 was removed by an operator")]
+    [InlineData(VacancyCause.Operator, null, "web1's leadership was ended by an operator")]
     public void The_line_starts_with_the_cause(VacancyCause cause, string? reason, string expected)
     {
         var log = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, cause, reason, 0));
@@ -65,6 +65,20 @@ public sealed class VacancySummaryTests
 
         static ElectionStatus Unjoined(string leader) =>
             Vacancy(leader) with { Name = "tenant~a", Candidates = [], AwaitsKeySource = true };
+    }
+
+    [Theory]
+    [InlineData("data migration", "tenant[\"Acme\"] is paused by alice (data migration).")]
+    [InlineData(null, "tenant[\"Acme\"] is paused by alice.")]
+    public void A_stopped_key_is_shown_with_its_pause(string? reason, string detail)
+    {
+        var pause = new Pause(new OperatorNote("alice", reason, "key"), null);
+        var stopped = Paused with { Name = "tenant~_41cme", Cause = VacancyCause.Operator, Pause = pause };
+
+        var line = Assert.Single(VacancySummary.Of(Status(stopped)));
+
+        Assert.Equal("web1's leadership was ended by an operator; 1 election is paused", line.Text);
+        Assert.Equal((detail, "resume"), (line.Detail, line.Command));
     }
 
     [Fact]

@@ -20,6 +20,8 @@ internal sealed class AlertScene
 
     public string? Abandonment { get; set; }
 
+    public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; set; } = [];
+
     /// <summary>Evaluates each second up to this one, and returns what was sent.</summary>
     public List<Alert> Until(int second)
     {
@@ -36,6 +38,7 @@ internal sealed class AlertScene
                 Index = state.Index,
                 Members = [],
                 Elections = new LazyList<ElectionStatus>(() => ElectionStatusMapping.Elections(state)),
+                KeySourceProblems = KeySourceProblems,
                 AuditCount = 0,
                 AuditHead = "",
             };
@@ -70,6 +73,15 @@ internal sealed class AlertScene
             RevisedAt = Now,
         },
     });
+
+    public void SetLastLeader(string member, params string[] names) => Change(
+        names, election => election with { History = [new(election.Term, new SessionId(member, 1), VacancyCause.FirstElection, Now)] });
+
+    public void Pause(string name, string reason) =>
+        Change([name], election => election with { Pause = new Pause(new OperatorNote("alice", reason, "key"), null) });
+
+    public void LoseCandidate(params string[] names) =>
+        Change(names, election => election with { Request = election.Request! with { Candidate = null } });
 
     public void Escalate(string name) =>
         Change([name], election => election with { Request = election.Request! with { IsEscalated = true } });

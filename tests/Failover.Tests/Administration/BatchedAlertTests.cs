@@ -1,4 +1,5 @@
 using Failover.Administration;
+using Failover.Operations;
 using Failover.Shared;
 
 namespace Failover.Tests.Administration;
@@ -16,12 +17,14 @@ public sealed class BatchedAlertTests
     {
         _scene.Lead("orders.0");
         _scene.Crash("orders.1", "orders.2", "orders.3");
+        _scene.SetLastLeader("n3", "orders.1", "orders.2", "orders.3");
         Assert.Empty(_scene.Until(29));
         var alert = Assert.Single(_scene.Until(30));
         Assert.Equal((Alert.NobodyLeads, "orders", 3), (alert.Event, alert.Election, alert.Count));
         Assert.Equal("shop/orders.1-after-term-4-1000-nobody-leads", alert.Id);
         Assert.Equal(
-            "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (crash confirmed): orders.1, orders.2, orders.3.",
+            "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (n3 crashed): orders.1, orders.2, orders.3. " +
+            "To see why, run: failover explain orders.1",
             alert.Text);
 
         _scene.Lead("orders.1", "orders.2");
@@ -59,6 +62,71 @@ public sealed class BatchedAlertTests
 
         Assert.EndsWith("tenant~acme. To see the error, run: failover explain tenant~acme", alert.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("web1", "(web1 crashed): tenant~0.", "tenant~0")]
+    [InlineData("web1 web1", "(web1 crashed): tenant~0, tenant~1.", "--member web1")]
+    [InlineData("a b c d", "(a crashed; b crashed; c crashed; 1 more): tenant~0, tenant~1, tenant~2, tenant~3.", "--all")]
+    public void Requests_are_reported_with_the_crashed_members_and_the_command(string leaders, string causes, string selection)
+    {
+        foreach (var (key, leader) in leaders.Split(' ').Index())
+        {
+            _scene.Crash($"tenant~{key}");
+            _scene.SetLastLeader(leader, $"tenant~{key}");
+            _scene.OpenRequest($"tenant~{key}");
+        }
+
+        var alert = Assert.Single(_scene.Until(0));
+
+        Assert.EndsWith($"{causes} To review and decide, run: failover approve {selection}", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("tenant~a")]
+    [InlineData("dispatcher")]
+    public void A_shutdown_is_reported_as_a_shutdown(string election)
+    {
+        _scene.Vacate(VacancyCause.HandedOver, ReleaseReasons.Shutdown, election);
+        _scene.SetLastLeader("web1", election);
+
+        Assert.Contains("(web1 shut down)", Assert.Single(_scene.Until(30)).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("tenant~a", "data migration", "data migration")]
+    [InlineData("dispatcher", "data migration", "data migration")]
+    [InlineData("tenant~a", "<!here>\n", @"\u{3c}!here\u{3e}\u{0a}")]
+    public void A_stopped_election_is_reported_with_its_pause(string election, string reason, string shown)
+    {
+        _scene.Vacate(VacancyCause.Operator, reason, election);
+        _scene.SetLastLeader("web1", election);
+        _scene.Pause(election, reason);
+
+        var text = Assert.Single(_scene.Until(30)).Text;
+
+        Assert.Contains("(web1's leadership was ended by an operator)", text, StringComparison.Ordinal);
+        Assert.EndsWith(
+            $". {election} is paused by alice ({shown}). To end the pause, run: failover resume {election}",
+            text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, "(the key source is failing): tenant~a. Fix the key source first. To see where it fails")]
+    [InlineData(false, "(crash confirmed): tenant~a. To see why")]
+    public void A_request_without_a_candidate_is_not_reported_as_ready_for_approval(bool isSourceFailing, string expected)
+    {
+        var failure = new KeySourceProblem { Member = "web2", Group = "tenant", Kind = KeySourceProblemKind.Failing, Since = default };
+        _scene.KeySourceProblems = isSourceFailing ? [failure] : [];
+        _scene.Crash("tenant~a");
+        _scene.OpenRequest("tenant~a");
+        _scene.LoseCandidate("tenant~a");
+
+        Assert.Equal(
+            "tenant~*: 0 of 1 led. No candidate is eligible, so promotion cannot be approved yet for 1 election " +
+            $"{expected}, run: failover explain tenant~a",
+            Assert.Single(_scene.Until(0)).Text);
     }
 
     [Theory]
@@ -166,7 +234,7 @@ public sealed class BatchedAlertTests
 
         var alert = Assert.Single(_scene.Until(30));
 
-        Assert.EndsWith($": tenant[\"{shown}\"].", alert.Text, StringComparison.Ordinal);
+        Assert.EndsWith($": tenant[\"{shown}\"]. To see why, run: failover explain {election}", alert.Text, StringComparison.Ordinal);
         Assert.Equal([election], alert.Elections);
     }
 
@@ -178,7 +246,7 @@ public sealed class BatchedAlertTests
         var alert = Assert.Single(_scene.Until(31));
 
         Assert.Equal((50_000, 100), (alert.Count, alert.Elections!.Count));
-        Assert.EndsWith("tenant~00003, tenant~00004 and 49995 more.", alert.Text, StringComparison.Ordinal);
+        Assert.Contains("tenant~00003, tenant~00004 and 49995 more. To see why", alert.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -10,6 +10,7 @@ public sealed class KeySourceAlertWatchTests
 
     [Theory]
     [InlineData(KeySourceProblemKind.Failing, "key-source-failing", "key-source-resolved", "is failing on w1, w2 (IOException).")]
+    [InlineData(KeySourceProblemKind.Failing, "key-source-failing", "key-source-resolved", "Do not restart the replicas meanwhile")]
     [InlineData(KeySourceProblemKind.Emptied, "key-list-empty", "key-list-resolved", "returned an empty list on w1, w2.")]
     public void A_group_has_one_alert_until_its_last_member_recovers(KeySourceProblemKind kind, string opened, string resolved, string text)
     {

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Failover.Configuration;
 using Failover.Elections;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Shared;
 
@@ -14,6 +15,11 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
 
     private const int MaxNamed = 5;
 
+    private const int MaxCauses = 3;
+
+    /// <summary>Limits the actor and the reason of a pause, because chat services limit the length of a message.</summary>
+    private const int MaxPauseLength = 200;
+
     /// <summary>Built on first use, because it maps every election, and most evaluations send nothing.</summary>
     private readonly Lazy<Dictionary<string, PartitionSetStatus>> _sets =
         new(() => ElectionSets.SummarizeAll(status.Elections).ToDictionary(set => set.Name));
@@ -21,12 +27,15 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     public Alert CreateAlert(VacancyNotice notice)
     {
         var first = notice.Stages[0];
+        ElectionStatus[] elections =
+            [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems))];
         if (!notice.IsBatch)
         {
-            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(first.Election) + Advise(notice.Stages));
+            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(elections[0]) + AdviseOnObstacle(elections));
         }
 
-        var text = $"{DescribeSet(notice.Subject)} {DescribeBatch(notice.Stages)}{Advise(notice.Stages)}";
+        var advice = AdviseOnObstacle(elections) ?? AdviseOnBatch(elections);
+        var text = $"{DescribeSet(notice.Subject)} {DescribeBatch(first.Event, elections)}{advice}";
         return Create(notice.Id, first.Event, notice.Subject, text) with
         {
             Count = notice.Stages.Count,
@@ -57,9 +66,12 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     private Alert Create(string id, string alertEvent, string subject, string text) =>
         new(id, alertEvent, status.ClusterId, subject, status.Member, text);
 
-    private string DescribeElection(ElectionState election)
+    private string DescribeElection(ElectionStatus election)
     {
-        var cause = VacancyText.WhileVacant(election.Cause);
+        // The names of these two causes do not distinguish a shutdown from a drain, or a resignation from a member's removal.
+        var cause = election.Cause is VacancyCause.HandedOver or VacancyCause.Operator
+            ? VacancySummary.DescribeLastLeader(election, VacancySummary.DrainedMembers(status))
+            : VacancyText.WhileVacant(election.Cause);
         if (election.Request is not { } request)
         {
             var duration = VacancyTime.TotalMs(election.Cause, delay.TotalMilliseconds, election.DetectionMs) is { } total
@@ -77,34 +89,73 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     private string DescribeSet(string name) =>
         _sets.Value.TryGetValue(name, out var set) ? $"{name}: {set.Describe()}." : $"{name} has no elections any longer.";
 
-    private string DescribeBatch(List<VacancyStage> stages)
+    private string DescribeBatch(string alertEvent, ElectionStatus[] elections)
     {
-        var count = CountText.Of(stages.Count, NameSyntax.GroupOf(stages[0].Election.Name) is null ? "partition" : "election");
-        var problem = stages[0].Event switch
+        var count = CountText.Of(elections.Length, elections[0].Group is null ? "partition" : "election");
+        var problem = alertEvent switch
         {
-            Alert.RequestOpened => $"Promotion is awaiting approval for {count}",
+            Alert.NobodyLeads => $"No leader for at least {ConfigurationProblems.Show(delay)} in {count}",
+            _ when !elections.Any(CanBeApproved) => $"No candidate is eligible, so promotion cannot be approved yet for {count}",
             Alert.RequestEscalated => $"Promotion is still undecided for {count}",
-            _ => $"No leader for at least {ConfigurationProblems.Show(delay)} in {count}",
+            _ => $"Promotion is awaiting approval for {count}",
         };
-        var causes = string.Join("; ", stages.Select(stage => DescribeCause(stage.Election)).Distinct());
-        return $"{problem} ({causes}): {List([.. stages.Select(stage => stage.Election.Name)])}.";
+        return $"{problem} ({DescribeCauses(elections)}): {List([.. elections.Select(election => election.Name)])}.";
     }
 
-    private string DescribeCause(ElectionState election) => VacancyReport.AwaitsKeySource(state, election, status.KeySourceProblems)
-        ? "the key source is failing"
-        : VacancyText.WhileVacant(election.Cause);
-
-    /// <summary>Refers to the error of a failed service without quoting it, because its message may contain a secret.</summary>
-    private static string Advise(List<VacancyStage> stages)
+    private string DescribeCauses(ElectionStatus[] elections)
     {
-        if (stages.Find(stage => VacancyReport.HasServiceFailedRepeatedly(stage.Election)) is { } repeated)
+        var drained = VacancySummary.DrainedMembers(status);
+        string[] causes = [.. elections.Select(Describe).Distinct()];
+        return string.Join("; ", causes.Take(MaxCauses)) + (causes.Length > MaxCauses ? $"; {causes.Length - MaxCauses} more" : "");
+
+        string Describe(ElectionStatus election) =>
+            election.AwaitsKeySource ? "the key source is failing" : VacancySummary.DescribeLastLeader(election, drained);
+    }
+
+    private static bool CanBeApproved(ElectionStatus election) => election is { Request.Candidate: not null, AwaitsKeySource: false };
+
+    /// <summary>
+    /// Names what must be dealt with before any promotion, or returns null. It refers to the error of a failed service without quoting it,
+    /// because its message may contain a secret.
+    /// </summary>
+    private static string? AdviseOnObstacle(ElectionStatus[] elections)
+    {
+        if (Array.Find(elections, election => election.AwaitsKeySource) is { } unjoined)
         {
-            return $" The service keeps failing, so fix its error first: failover explain {repeated.Election.Name}";
+            return $" Fix the key source first. To see where it fails, run: failover explain {unjoined.Name}";
         }
 
-        return stages.Find(stage => stage.Election.Cause == VacancyCause.ServiceFailed) is { } failed
-            ? $" To see the error, run: failover explain {failed.Election.Name}"
-            : "";
+        if (Array.Find(elections, election => election.ServiceKeepsFailing) is { } repeated)
+        {
+            return $" The service keeps failing, so fix its error first: failover explain {repeated.Name}";
+        }
+
+        if (Array.Find(elections, election => election.Cause == VacancyCause.ServiceFailed) is { } failed)
+        {
+            return $" To see the error, run: failover explain {failed.Name}";
+        }
+
+        return Array.Find(elections, election => election is { Pause: not null, Request: null }) is { Pause: { } pause } paused
+            ? $" {NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}"
+            : null;
+    }
+
+    private static string AdviseOnBatch(ElectionStatus[] elections)
+    {
+        ElectionStatus[] approvable = [.. elections.Where(CanBeApproved)];
+        if (approvable.Length == 0)
+        {
+            return $" To see why, run: failover explain {elections[0].Name}";
+        }
+
+        var several = VacancySummary.SharedLeader(approvable) is { } member ? $"--member {member}" : "--all";
+        return $" To review and decide, run: failover approve {(approvable is [var only] ? only.Name : several)}";
+    }
+
+    private static string DescribePause(Pause pause)
+    {
+        var text = VacancyText.Of(pause);
+        return WithoutMarkup(SafeText.Of(text.Length > MaxPauseLength ? $"{text[..MaxPauseLength]}…" : text));
     }
 
     private string DescribeEnd(string name) => state.Elections.GetValueOrDefault(name) switch
@@ -134,9 +185,10 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         string.Join(", ", elections.Take(MaxNamed).Select(NameOf))
         + (elections.Length > MaxNamed ? $" and {elections.Length - MaxNamed} more" : "");
 
-    /// <summary>Shows a key with its markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
-    private static string NameOf(string election) =>
-        Markup().Replace(ElectionNames.Display(election), match => $"\\u{{{(int)match.Value[0]:x2}}}");
+    private static string NameOf(string election) => WithoutMarkup(ElectionNames.Display(election));
+
+    /// <summary>Shows markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
+    private static string WithoutMarkup(string text) => Markup().Replace(text, match => $"\\u{{{(int)match.Value[0]:x2}}}");
 
     /// <summary>What a chat service would turn into a mention or a link, or Windows would interpret in a batch file's argument.</summary>
     [GeneratedRegex(@"[<>%&|^]|\](?=.)|(?<![A-Za-z0-9])@|@(?=everyone|here)", RegexOptions.CultureInvariant)]
