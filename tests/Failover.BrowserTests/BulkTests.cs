@@ -198,6 +198,41 @@ public sealed class BulkTests(Chromium chromium)
     }
 
     [MoreFact]
+    public async Task A_drain_that_awaits_its_second_approval_and_a_policy_with_fewer_approvals_are_pointed_out()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 1, billing: 1);
+        await fleet.StartAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+        var caution = page.Dialog.Locator(".caution");
+
+        await page.OpenDialogAsync("policy");
+        await page.Dialog.GetByLabel("Required approvals").FillAsync("2");
+        await Expect(caution).ToBeHiddenAsync();
+        await page.ReasonAsync("four eyes");
+        await page.SubmitAsync("Set policy", "(2 approvals)");
+        await Expect(page.Row("billing-01")).ToContainTextAsync("(2 operators)");
+        await Expect(page.Total("requests")).ToContainTextAsync("Nothing to approve");
+
+        await page.OpenDialogAsync("drain", Fleet.BillingLeader);
+        await page.Dialog.GetByLabel("Also approve the handovers").CheckAsync();
+        await page.ReasonAsync("a new kernel");
+        await page.SendAsync();
+        await Expect(page.Total("requests")).ToContainTextAsync("A drain or balance awaits approval");
+        await Expect(page.Dialog).ToBeHiddenAsync();
+
+        await page.OpenDialogAsync("policy");
+        await page.Dialog.GetByLabel("Required approvals").FillAsync("1");
+        await Expect(caution).ToContainTextAsync("This lowers the required approvals from 2 to 1.");
+        await page.ChooseAsync("Policy", "automatic");
+        await Expect(caution).ToContainTextAsync("from 2 to 0.");
+        await Expect(caution).ToBeVisibleAsync();
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
     public async Task A_bulk_approval_skips_a_request_that_was_revised_after_it_was_listed()
     {
         chromium.Require();

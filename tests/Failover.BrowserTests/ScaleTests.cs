@@ -118,6 +118,8 @@ public sealed class ScaleTests(Chromium chromium)
         await page.SubmitAsync("Remove", "billing-01 is removed");
 
         await Expect(view.Page.Locator("#elections-list")).ToHaveTextAsync("There are no elections yet.");
+        await Expect(page.Total("elections")).ToHaveTextAsync("Elections led 0 of 0 No elections");
+        await Expect(page.Total("elections")).ToHaveClassAsync("tile plain");
         await Expect(page.Audit("election-removed")).ToContainTextAsync("anonymous · renamed");
         await Expect(page.Audit("remove-election-refused")).ToHaveCountAsync(0);
         view.AssertNoFault();

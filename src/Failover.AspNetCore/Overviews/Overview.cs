@@ -35,6 +35,9 @@ internal sealed record Overview
     [Description("Messages about voided approvals, and about drains and balances that await another operator.")]
     public required IReadOnlyList<string> ApprovalNotices { get; init; }
 
+    [Description("The number of drains and balances that await another operator.")]
+    public required int PendingPlanCount { get; init; }
+
     [Description("The totals of all elections that you may see, regardless of the filters.")]
     public required ElectionTotals Totals { get; init; }
 
@@ -80,6 +83,7 @@ internal sealed record Overview
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
             RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
             ApprovalNotices = [.. ApprovalText.Notices(status)],
+            PendingPlanCount = status.PendingPlans.Count,
             Totals = ElectionTotals.Of(status.Elections, isOutage),
             Vacancies = [.. VacancySummary.Of(status).Select(VacancyLine.Of)],
             Selected = selected.Length,

@@ -46,7 +46,7 @@ const VERBS = {
   'policy': {
     done: 'updated', title: 'Set the policy of', text: 'Replaces the entire policy of each election. The fields start with the policy of the first.',
     applies: () => true, pin: row => ({ policyRevision: row.policyRevision }),
-    fields: rows => [...policyFields(rows[0].policy), reason(true)], body: form => ({ policy: policyFrom(form) }),
+    fields: rows => [...policyFields(rows[0].policy, rows.map(row => row.policy)), reason(true)], body: form => ({ policy: policyFrom(form) }),
   },
   'drill': {
     done: 'drilled', title: 'Run a drill for', text: 'Each leader hands its leadership over and takes it back. Both vacancies are real.', ...withSuccessor,

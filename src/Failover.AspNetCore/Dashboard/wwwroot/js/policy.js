@@ -6,14 +6,36 @@ import { policyOf } from './words.js';
 
 const NAMES = ['automatic', 'operator-approved', 'automatic-within-limits'];
 
+const approvalsOf = ({ name, approvals }) => (name === 'automatic' ? 0 : approvals);
+
+/** A warning that appears while the two inputs ask for fewer approvals than any of the replaced policies. */
+function fewerApprovalsWarning(name, approvals, replaced) {
+  const before = replaced.reduce((most, policy) => Math.max(most, approvalsOf(policy)), 0);
+  const warning = h('p', { class: 'caution', role: 'status', hidden: true });
+  const refresh = () => {
+    const after = approvalsOf({ name: name.value, approvals: Number(approvals.value || 1) });
+    warning.hidden = after >= before;
+    warning.textContent = warning.hidden ? '' : `This lowers the required approvals from ${before} to ${after}. `
+      + 'It needs no other operator’s approval, and is recorded in the audit trail under your name.';
+  };
+  name.addEventListener('change', refresh);
+  approvals.addEventListener('input', refresh);
+  // The first of several policies may already be weaker than another.
+  refresh();
+  return warning;
+}
+
 /** Fields filled with the policy as it is. */
-export function policyFields(policy) {
+export function policyFields(policy, replaced = [policy]) {
   const names = NAMES.includes(policy.name) ? NAMES : [...NAMES, policy.name];
+  const nameInput = choice('name', names.map(name => [name, `${name}: ${policyOf(name)}`]), policy.name);
+  const approvalsInput = number('approvals', policy.approvals, 1, 5);
   return [
-    field('Policy', choice('name', names.map(name => [name, `${name}: ${policyOf(name)}`]), policy.name)),
+    field('Policy', nameInput),
     h('div', { class: 'columns tight' },
-      field('Required approvals', number('approvals', policy.approvals, 1, 5)),
+      field('Required approvals', approvalsInput),
       field('Request timeout (seconds)', number('requestTimeout', policy.requestTimeoutMs && policy.requestTimeoutMs / 1000, 1, 604_800), 'Leave empty for no timeout.')),
+    fewerApprovalsWarning(nameInput, approvalsInput, replaced),
     field('On timeout', choice('onRequestTimeout', [['Escalate', 'Keep the request open and raise an alert'], ['Withdraw', 'Withdraw the request'], ['Promote', 'Promote its candidate']], policy.onRequestTimeout)),
     tick('approveFirstLeader', 'The first leader requires approval', policy.approveFirstLeader),
     tick('approveReturn', 'A returning leader requires approval', policy.approveReturn),

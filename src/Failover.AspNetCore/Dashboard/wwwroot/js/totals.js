@@ -23,16 +23,18 @@ export function titleOf(status) {
 /** The four tiles. */
 export const totalTiles = status => [electionsTile(status), requestsTile(status), votersTile(status), membersTile(status)];
 
-function electionsTile({ totals: { elections, led, paused } }) {
+function electionsTile({ totals: { elections, led, paused }, registrationWarnings }) {
   const vacant = elections - led;
-  const note = vacant > 0 ? `${figure(vacant)} without a leader` : elections > 0 ? 'No vacancies' : 'No elections yet';
-  return tile('elections', 'Elections led', vacant > 0 ? 'bad' : 'good', ratio(led, elections),
+  const note = vacant > 0 ? `${figure(vacant)} without a leader` : elections > 0 ? 'No vacancies' : 'No elections';
+  const kind = vacant > 0 ? 'bad' : elections > 0 ? 'good' : registrationWarnings?.length > 0 ? 'warn' : 'plain';
+  return tile('elections', 'Elections led', kind, ratio(led, elections),
     paused > 0 ? `${note}, ${figure(paused)} paused` : note, meter(led, elections));
 }
 
-function requestsTile({ totals: { requests, vacantSince }, outage }) {
-  const note = outage ? 'Requires a majority' : requests > 0 ? `Longest vacancy ${lasting(vacantSince)}` : 'Nothing to approve';
-  return tile('requests', 'Requests waiting', requests > 0 ? 'warn' : 'plain', outage ? '–' : figure(requests), note);
+function requestsTile({ totals: { requests, vacantSince }, outage, pendingPlanCount }) {
+  const note = outage ? 'Requires a majority' : requests > 0 ? `Longest vacancy ${lasting(vacantSince)}`
+    : pendingPlanCount > 0 ? 'A drain or balance awaits approval' : 'Nothing to approve';
+  return tile('requests', 'Requests waiting', requests > 0 || pendingPlanCount > 0 ? 'warn' : 'plain', outage ? '–' : figure(requests), note);
 }
 
 function votersTile({ voters, members, outage }) {
