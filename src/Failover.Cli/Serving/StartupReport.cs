@@ -41,7 +41,7 @@ internal static class StartupReport
         var voters = current.Members
             .Where(voter => !voter.Value.Equals(VoterConfiguration.UnknownAddress))
             .Select(voter => $"{voter.Key}={EndPointText.Format(voter.Value)}")
-            .Concat(settings.IsJoined ? current.Join.Except(current.Members.Values).Select(EndPointText.Format) : []);
+            .Concat(settings.StartsAsNonVoter ? current.Join.Except(current.Members.Values).Select(EndPointText.Format) : []);
         var cluster = settings.ClusterId == new FailoverOptions().ClusterId ? "" : $"Failover__ClusterId={settings.ClusterId} ";
         return $"{cluster}Failover__Join={string.Join(',', voters)}";
     }

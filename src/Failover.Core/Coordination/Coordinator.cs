@@ -303,7 +303,7 @@ internal sealed class Coordinator
                 term.KeySources.Forget(session.Id);
                 term.Balancer.Forget(session.Id);
                 term.HandOvers.Forget(session.Id);
-                if (session.IsJoined)
+                if (session.IsNonVoter)
                 {
                     term.Candidates.Forget(session.Id.Member);
                 }

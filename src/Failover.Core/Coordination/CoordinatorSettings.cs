@@ -35,7 +35,7 @@ internal sealed record CoordinatorSettings
 
     /// <summary>
     /// How long a partition set waits for its members when it is new, or after the whole cluster has restarted. Also replaces
-    /// <see cref="FirstLeaderWait"/> for many elections that need approval, and for the declared keys of such a group.
+    /// <see cref="FirstLeaderWait"/> for many elections that need approval, and for the listed keys of such a group.
     /// </summary>
     public TimeSpan FirstPartitionWait { get; init; } = TimeSpan.FromSeconds(3);
 

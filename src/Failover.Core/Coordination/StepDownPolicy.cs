@@ -89,7 +89,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
 
     /// <summary>Voters that lead nothing start a Raft election first (docs/design/raft.md).</summary>
     private static bool CouldCoordinate(Link link, CandidateTracker candidates) =>
-        !link.Session.IsJoined && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.WhyUnavailable(link.Id) is null;
+        !link.Session.IsNonVoter && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.WhyUnavailable(link.Id) is null;
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 

@@ -17,7 +17,8 @@ internal sealed record Registration(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? StopTimeoutMs { get; init; }
 
-    /// <summary>Whether the key is part of a declared list, which other members are probably about to join. Not in the log.</summary>
+    /// <summary>Whether the key was joined as part of a list, which other members are probably about to join. Not in the log.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsDeclared { get; init; }
+    [JsonPropertyName("isDeclared")]
+    public bool IsFromKeyList { get; init; }
 }

@@ -136,7 +136,7 @@ internal static class SessionRules
             ElectionRules.Vacate(transition, election with { DetectionMs = detectionMs }, cause, reason);
         }
 
-        if (session.IsJoined)
+        if (session.IsNonVoter)
         {
             transition.Forget(transition.Member(session.Id.Member));
         }

@@ -111,7 +111,7 @@ internal static class VoterRules
         {
             if (member.Session is { } session)
             {
-                transition.Set(member with { Session = session with { IsJoined = !next.Has(member.Name) } });
+                transition.Set(member with { Session = session with { IsNonVoter = !next.Has(member.Name) } });
             }
             else if (before.Contains(member.Name) && !next.Has(member.Name))
             {

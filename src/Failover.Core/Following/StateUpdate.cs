@@ -45,7 +45,8 @@ internal sealed record StateUpdate
     /// because two non-voting members could end up following each other.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsJoined { get; init; }
+    [JsonPropertyName("isJoined")]
+    public bool IsNonVoter { get; init; }
 
     /// <summary>The cluster addresses of the voters, by name.</summary>
     public IReadOnlyDictionary<string, string> Voters

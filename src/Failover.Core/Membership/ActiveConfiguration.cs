@@ -25,8 +25,8 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
     public bool MayCoordinate => !_isOver;
 
     /// <summary>The voter set in the data directory takes precedence over the settings.</summary>
-    public static ActiveConfiguration AtStart(string self, VoterList? stored, bool isJoined) =>
-        stored is null ? new(self, !isJoined, VoterList.First) : new(self, hasVote: true, stored.Generation);
+    public static ActiveConfiguration AtStart(string self, VoterList? stored, bool startsAsNonVoter) =>
+        stored is null ? new(self, !startsAsNonVoter, VoterList.First) : new(self, hasVote: true, stored.Generation);
 
     /// <summary>A member only ever moves to a later voter set.</summary>
     public bool Precedes(VoterList voters) => voters.Generation > Generation;

@@ -21,8 +21,8 @@ internal sealed class Candidacies(MemberSettings settings)
     private readonly Dictionary<string, PartitionSet> _sets =
         settings.PartitionSets.ToDictionary(set => set.Settings.Election, set => set.ToSet());
 
-    /// <summary>The groups in which the application has declared all its keys, so that an earlier process's are obsolete.</summary>
-    private readonly HashSet<string> _declared = [];
+    /// <summary>The groups whose key list the application has joined, so that an earlier process's other keys are obsolete.</summary>
+    private readonly HashSet<string> _groupsWithKeyList = [];
 
     private readonly HashSet<string> _leaving = [];
 
@@ -86,8 +86,8 @@ internal sealed class Candidacies(MemberSettings settings)
 
     public void EndLeave(string election) => _leaving.Remove(election);
 
-    /// <summary>Returns false if the group was declared before.</summary>
-    public bool Declare(string group) => _declared.Add(group);
+    /// <summary>Records that the application has joined its list of the group's keys. Returns false if it had done so before.</summary>
+    public bool RecordKeyList(string group) => _groupsWithKeyList.Add(group);
 
     /// <summary>Whether the state lacks a registration of this process.</summary>
     public bool MustJoin(ClusterState state, string election) => _registrations.ContainsKey(election) && !IsRegistered(state, election);
@@ -96,7 +96,7 @@ internal sealed class Candidacies(MemberSettings settings)
     public bool MustLeave(ClusterState state, string election) =>
         !_registrations.ContainsKey(election)
         && GroupRules.CanLeave(state, election, settings.Member)
-        && (IsRegistered(state, election) || _declared.Contains(NameSyntax.GroupOf(election)!));
+        && (IsRegistered(state, election) || _groupsWithKeyList.Contains(NameSyntax.GroupOf(election)!));
 
     /// <summary>Whether a join or a leave of the election would change the state.</summary>
     public bool Differs(ClusterState state, string election) =>

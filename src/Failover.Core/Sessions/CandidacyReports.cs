@@ -95,9 +95,9 @@ internal sealed class CandidacyReports
     /// Records that the application has joined all the keys of the group that it wants, and leaves the other keys of this member's
     /// earlier process. If the joined keys are the complete list of the group, it also leaves the orphans, which retires them.
     /// </summary>
-    public void Declare(string group, bool isComplete, TimeSpan now)
+    public void RecordKeyList(string group, bool isComplete, TimeSpan now)
     {
-        if (_candidacies.Declare(group))
+        if (_candidacies.RecordKeyList(group))
         {
             Leave([.. _state.Elections.Keys.Where(election => _candidacies.MustLeave(_state, election))]);
         }
@@ -205,7 +205,7 @@ internal sealed class CandidacyReports
     private List<Registration> QueueRegistrations(SessionId session)
     {
         // The end of a non-voting member's last session has removed its candidacies, even if this member has not applied that yet.
-        var isStateOutdated = _state.SessionOf(_member) is { IsJoined: true } known && known.Id != session;
+        var isStateOutdated = _state.SessionOf(_member) is { IsNonVoter: true } known && known.Id != session;
         _isRegistering = false;
 
         // One registration announces the settings of its group that are not in the state, such as the balance delay.

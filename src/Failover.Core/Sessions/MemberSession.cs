@@ -144,8 +144,8 @@ internal sealed class MemberSession
     /// <summary>Withdraws from elections of groups, and then releases their leaderships.</summary>
     public void Leave(IReadOnlyCollection<string> elections) => _candidacy.Leave(elections);
 
-    /// <inheritdoc cref="CandidacyReports.Declare" />
-    public void Declare(string group, bool isComplete, TimeSpan now) => _candidacy.Declare(group, isComplete, now);
+    /// <inheritdoc cref="CandidacyReports.RecordKeyList" />
+    public void RecordKeyList(string group, bool isComplete, TimeSpan now) => _candidacy.RecordKeyList(group, isComplete, now);
 
     /// <inheritdoc cref="RenewalSender.SetKeySourceProblems" />
     public void SetKeySourceProblems(string group, IEnumerable<KeySourceProblem> problems) =>

@@ -12,7 +12,7 @@ internal sealed record MemberSettings
     public required Guid Process { get; init; }
 
     /// <summary>Whether this member starts as a non-voting member.</summary>
-    public bool IsJoined { get; init; }
+    public bool StartsAsNonVoter { get; init; }
 
     /// <summary>See <see cref="SessionState.CanVote"/>.</summary>
     public bool CanVote { get; init; }
@@ -61,7 +61,7 @@ internal sealed record MemberSettings
         {
             Id = id,
             Process = Process,
-            IsJoined = state.Voters is { } voters ? !voters.Has(Member) : IsJoined,
+            IsNonVoter = state.Voters is { } voters ? !voters.Has(Member) : StartsAsNonVoter,
             CanVote = CanVote,
             Lease = LeaseRules,
             Address = Address,
@@ -70,7 +70,7 @@ internal sealed record MemberSettings
         };
         return new SessionMessage.Hello(session)
         {
-            Origin = session.IsJoined ? state.Origin : null,
+            Origin = session.IsNonVoter ? state.Origin : null,
             HasPolicies = true,
             ReadsRejections = true,
             ReadsKeySourceProblems = true,

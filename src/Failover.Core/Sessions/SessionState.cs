@@ -23,9 +23,10 @@ internal sealed record SessionState
     [JsonIgnore]
     public bool HasEndPoint => EndPoint is not (null or LocalEndPoint);
 
-    /// <summary>Whether the member is a non-voting member. This is unrelated to joining an election of a group.</summary>
+    /// <summary>Whether the member is a non-voting member.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsJoined { get; init; }
+    [JsonPropertyName("isJoined")]
+    public bool IsNonVoter { get; init; }
 
     /// <summary>
     /// Whether the member can be a voter: it has a data directory and supports membership changes, which earlier releases do not.

@@ -77,24 +77,24 @@ internal static class ClusterStatusMapping
         var names = state.VotersOr([.. voters.Members.Keys]);
         return
         [
-            .. names.Order(StringComparer.Ordinal).Select(member => Describe(member, AddressOf(member), isJoined: false)),
+            .. names.Order(StringComparer.Ordinal).Select(member => Describe(member, AddressOf(member), isNonVoter: false)),
             .. state.Members.Values.Where(member => !names.Contains(member.Name) && member is { Session: not null } or { HasLeft: true })
-                .Select(member => Describe(member.Name, member.Session?.EndPoint ?? "", isJoined: true)),
+                .Select(member => Describe(member.Name, member.Session?.EndPoint ?? "", isNonVoter: true)),
         ];
 
         string AddressOf(string member) => voters.Members.TryGetValue(member, out var address)
             ? EndPointText.Format(address)
             : state.Voters?.Voters.FirstOrDefault(voter => voter.Name == member)?.Address ?? "";
 
-        MemberStatus Describe(string member, string clusterAddress, bool isJoined)
+        MemberStatus Describe(string member, string clusterAddress, bool isNonVoter)
         {
             var known = state.Members.GetValueOrDefault(member);
             return new MemberStatus
             {
                 Name = member,
                 ClusterAddress = clusterAddress,
-                IsJoined = isJoined,
-                CanGetVote = isJoined && known?.Session is { CanVote: true },
+                IsJoined = isNonVoter,
+                CanGetVote = isNonVoter && known?.Session is { CanVote: true },
                 Session = known?.Session?.Id,
                 Address = known?.Session?.Address,
                 Labels = ElectionStatusMapping.LabelsOf(known?.Session),

@@ -350,7 +350,7 @@ internal sealed class FailoverOperations(
 
     private async Task<string> DescribeMissingAsync()
     {
-        if (settings.IsJoined)
+        if (settings.StartsAsNonVoter)
         {
             return feed.Outage is { } outage ? $"; {outage.Text}" : "";
         }

@@ -79,7 +79,7 @@ internal sealed record ClusterSettings
     public string Self { get; }
 
     /// <summary>Whether this member starts as a non-voting member.</summary>
-    public bool IsJoined => !InitialVoters.HasVote;
+    public bool StartsAsNonVoter => !InitialVoters.HasVote;
 
     /// <summary>Whether this member has a data directory, so that it is or can become a voter.</summary>
     public bool CanVote => DataDirectory.Length > 0;

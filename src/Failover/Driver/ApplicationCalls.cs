@@ -300,7 +300,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
             .Select(member => member.Session)
             .OfType<SessionState>()
             .Where(other => other.Id.Member != settings.Session.Member)
-            .Select(other => Port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)))
+            .Select(other => Port.ProbeAsync(other.Id.Member, other.IsNonVoter ? other.EndPoint : null, CancellationToken.None)))
             .ConfigureAwait(false);
         string[] older = [.. probes.Where(probe => probe.IsOlderRelease).Select(probe => probe.Identity!.Member)];
         var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;

@@ -28,8 +28,8 @@ internal sealed class CandidacyCalls(DriverContext context)
         Join,
         Leave,
         Forget,
-        Declare,
-        DeclareComplete,
+        KeyList,
+        CompleteKeyList,
         ReportKeySource,
     }
 
@@ -46,8 +46,8 @@ internal sealed class CandidacyCalls(DriverContext context)
     /// <summary>Stops notifying the observer of an election that was left.</summary>
     public void Forget(string election) => Enqueue(new Call(Kind.Forget, election));
 
-    /// <inheritdoc cref="Sessions.CandidacyReports.Declare" />
-    public void Declare(string group, bool isComplete) => Enqueue(new Call(isComplete ? Kind.DeclareComplete : Kind.Declare, group));
+    /// <inheritdoc cref="Sessions.CandidacyReports.RecordKeyList" />
+    public void RecordKeyList(string group, bool isComplete) => Enqueue(new Call(isComplete ? Kind.CompleteKeyList : Kind.KeyList, group));
 
     /// <summary>Replaces the problems that this member reports about a group's key source.</summary>
     public void ReportKeySource(string group, IReadOnlyList<KeySourceProblem> problems) =>
@@ -174,10 +174,10 @@ internal sealed class CandidacyCalls(DriverContext context)
                 }
 
                 break;
-            case Kind.Declare or Kind.DeclareComplete:
+            case Kind.KeyList or Kind.CompleteKeyList:
                 foreach (var call in batch)
                 {
-                    context.Session.Declare(call.Name, isComplete: call.Kind == Kind.DeclareComplete, now);
+                    context.Session.RecordKeyList(call.Name, isComplete: call.Kind == Kind.CompleteKeyList, now);
                 }
 
                 break;

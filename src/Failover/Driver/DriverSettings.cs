@@ -32,7 +32,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
         {
             Member = settings.Self,
             Process = Guid.NewGuid(),
-            IsJoined = settings.IsJoined,
+            StartsAsNonVoter = settings.StartsAsNonVoter,
             CanVote = settings.CanVote,
             ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
             Address = options.AdvertisedAddress,

@@ -57,7 +57,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         var names = MemberNames.Create(settings, voters);
         if (settings.Tls is { } tls)
         {
-            var loader = new CertificateLoader(tls, names.CreateValidator(settings.Self, settings.IsJoined, settings.CanVote));
+            var loader = new CertificateLoader(tls, names.CreateValidator(settings.Self, settings.StartsAsNonVoter, settings.CanVote));
             var store = new CertificateStore(loader.Load, _timeProvider, Logger(LogCategories.CertificateStore));
             metrics.Certificates = _certificates = store;
             options = options with { Security = new TlsConnections(names, tls.Mode, () => store.Current) };
@@ -292,7 +292,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     {
         foreach (var member in state.Members.Values)
         {
-            if (member.Session is { IsJoined: true } session
+            if (member.Session is { IsNonVoter: true } session
                 && member.Name != _settings.Self
                 && IPEndPoint.TryParse(session.EndPoint ?? "", out var address))
             {

@@ -57,7 +57,7 @@ internal sealed class ElectionGroups(
         {
             isNew = Find(id.Election) is null;
             CheckCanJoin(isNew ? 1 : 0);
-            join = Join(id, isDeclared: false);
+            join = Join(id, isFromKeyList: false);
         }
 
         try
@@ -98,7 +98,7 @@ internal sealed class ElectionGroups(
             ElectionKey[] unrecorded =
                 [.. wanted.Where(key => Find(key.Election) is { PreviousLeave.IsCompleted: true, IsRecorded: false })];
             changes = Set(group, wanted, isComplete: false);
-            repeated = [.. unrecorded.Select(key => Join(key, isDeclared: true))];
+            repeated = [.. unrecorded.Select(key => Join(key, isFromKeyList: true))];
         });
 
         var previousLeaves = changes.Joins.Select(join => join.Candidacy.PreviousLeave);
@@ -261,22 +261,22 @@ internal sealed class ElectionGroups(
         JoinedElection[] current = [.. _latest.Values.Where(joined => joined.Key.Group == group && joined.LeaveTask is null)];
         CheckCanJoin(wanted.Count - current.Length);
         Task[] leaves = [.. current.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
-        PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(key => Join(key, isDeclared: true))];
+        PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(key => Join(key, isFromKeyList: true))];
         if (driver.Settings.Groups.ContainsKey(group))
         {
-            driver.Candidacies.Declare(group, isComplete);
+            driver.Candidacies.RecordKeyList(group, isComplete);
         }
 
         return new KeyChanges(joins, leaves);
     }
 
     /// <summary>Begins a join, or repeats the wait for a key that is already joined. Call it under the lock.</summary>
-    private PendingJoin Join(ElectionKey key, bool isDeclared)
+    private PendingJoin Join(ElectionKey key, bool isFromKeyList)
     {
         if (!_latest.TryGetValue(key.Election, out var joined) || joined.LeaveTask is not null)
         {
             var previousLeave = joined?.LeaveTask ?? Task.CompletedTask;
-            joined = new JoinedElection(this, key, registry.Add(key)) { PreviousLeave = previousLeave, IsDeclared = isDeclared };
+            joined = new JoinedElection(this, key, registry.Add(key)) { PreviousLeave = previousLeave, IsFromKeyList = isFromKeyList };
             _latest[key.Election] = joined;
             joined.Election.Candidacy = joined;
             _joinedCount++;
@@ -299,7 +299,7 @@ internal sealed class ElectionGroups(
 
             // A member that is not a candidate of the group has no registration, and only observes the election.
             var template = driver.Settings.Groups.GetValueOrDefault(joined.Key.Group);
-            var registration = template is null ? null : template with { Election = joined.Name, IsDeclared = joined.IsDeclared };
+            var registration = template is null ? null : template with { Election = joined.Name, IsFromKeyList = joined.IsFromKeyList };
             join = driver.Candidacies.JoinAsync(joined.Name, registration, joined.Election);
         }
 

@@ -24,7 +24,7 @@ internal sealed class JoinedElection(ElectionGroups groups, ElectionKey key, Lea
     public required Task PreviousLeave { get; init; }
 
     /// <summary>Whether the key was joined as part of a list, by <c>SetAsync</c> or a key source.</summary>
-    public required bool IsDeclared { get; init; }
+    public required bool IsFromKeyList { get; init; }
 
     /// <summary>Whether a join has found the candidacy in the cluster's state, so that a repeated list need not wait for it.</summary>
     public bool IsRecorded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }

@@ -16,7 +16,7 @@ internal static class InitialVoter
     public static ClusterSettings Apply(ClusterSettings settings)
     {
         var files = new DirectoryFiles(settings.DataDirectory);
-        if (!settings.IsJoined || !settings.CanVote || ReadVoters(files, settings) is not { } names)
+        if (!settings.StartsAsNonVoter || !settings.CanVote || ReadVoters(files, settings) is not { } names)
         {
             return settings;
         }

@@ -99,7 +99,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
     public void Open()
     {
-        _store.CheckOwner(isJoining: _settings.IsJoined);
+        _store.CheckOwner(isJoining: _settings.StartsAsNonVoter);
         if (_recoveries.FindRequest() is null && _recoveries.FindAbandonment() is { } abandonment)
         {
             _history.Restore(abandonment);
@@ -116,7 +116,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             _store.Lock();
         }
 
-        Activate(ActiveConfiguration.AtStart(_settings.Self, voters, _settings.IsJoined), voters);
+        Activate(ActiveConfiguration.AtStart(_settings.Self, voters, _settings.StartsAsNonVoter), voters);
     }
 
     /// <inheritdoc />

@@ -146,15 +146,15 @@ public sealed class ElectionGroupTests
     }
 
     [Fact]
-    public void A_restarted_voter_leaves_what_its_earlier_process_joined_only_when_it_declares_its_keys()
+    public void A_restarted_voter_leaves_what_its_earlier_process_joined_only_when_it_has_joined_its_key_list()
     {
         Join(CoreCluster.Voter, Acme, "tenant~kept");
         _cluster.Stop(CoreCluster.Voter);
-        _cluster.Start(CoreCluster.Voter, settings => settings with { IsJoined = false });
+        _cluster.Start(CoreCluster.Voter, settings => settings with { StartsAsNonVoter = false });
         Join(CoreCluster.Voter, "tenant~kept");
         Assert.True(State.Elections[Acme].IsVacant);
 
-        _cluster.Declare(CoreCluster.Voter, "tenant", isComplete: false);
+        _cluster.RecordKeyList(CoreCluster.Voter, "tenant", isComplete: false);
         _cluster.Run(1);
 
         Assert.False(Assert.Single(State.Elections.Values).IsVacant);

@@ -4,7 +4,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class JoinedSessionTests
 {
     private const int Channel = 9;
-    private static readonly SessionState Joined = StateBuilder.Session("x") with { IsJoined = true };
+    private static readonly SessionState Joined = StateBuilder.Session("x") with { IsNonVoter = true };
 
     [Fact]
     public void A_non_voting_member_gets_a_session_if_it_responds_at_its_source_address()
@@ -63,7 +63,7 @@ public sealed class JoinedSessionTests
     {
         var coordinator = CoordinatorHarness.Settled();
 
-        SendHello(coordinator, StateBuilder.Session("b", 7) with { IsJoined = true });
+        SendHello(coordinator, StateBuilder.Session("b", 7) with { IsNonVoter = true });
 
         Assert.Contains(
             "is the name of a voter", Assert.Single(SentToX<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);

@@ -7,7 +7,7 @@ public sealed class NonVoterCommandTests
 {
     private const string Rejection = "x is a non-voting member, and the voters' setting NonVoterCommands is";
 
-    private static readonly SessionState NonVoter = Session("x") with { IsJoined = true, EndPoint = null };
+    private static readonly SessionState NonVoter = Session("x") with { IsNonVoter = true, EndPoint = null };
 
     [Theory]
     [InlineData(NonVoterCommands.All, false, false)]

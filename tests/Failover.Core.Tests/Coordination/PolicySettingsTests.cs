@@ -95,7 +95,7 @@ public sealed class PolicySettingsTests
         Join("x", PromotionPolicy.Automatic);
         Announce(Approved(), "a", "b", "c");
 
-        var next = Session("x", incarnation: 2) with { IsJoined = true, Process = ProcessOf("x") };
+        var next = Session("x", incarnation: 2) with { IsNonVoter = true, Process = ProcessOf("x") };
         _coordinator.Receive("x", new SessionMessage.Hello(next), JoinedChannel + 1);
         _coordinator.CompleteProbe(refused: false, next.Process);
         _coordinator.CommitAll();
@@ -186,7 +186,7 @@ public sealed class PolicySettingsTests
 
     private void Join(string member, PromotionPolicy policy)
     {
-        _coordinator.Receive(member, new SessionMessage.Hello(Session(member) with { IsJoined = true }), JoinedChannel);
+        _coordinator.Receive(member, new SessionMessage.Hello(Session(member) with { IsNonVoter = true }), JoinedChannel);
         _coordinator.CompleteProbe(refused: false, ProcessOf(member));
         _coordinator.CommitAll();
         _coordinator.Receive(member, Announcement(policy), JoinedChannel);

@@ -242,8 +242,8 @@ public sealed class VoterChangeTests
         }
 
         return log.Apply(
-            new Command.OpenSession(Session("x") with { IsJoined = true, CanVote = true }),
-            new Command.OpenSession(Session("pod") with { IsJoined = true }));
+            new Command.OpenSession(Session("x") with { IsNonVoter = true, CanVote = true }),
+            new Command.OpenSession(Session("pod") with { IsNonVoter = true }));
     }
 
     /// <summary>Applies the next voter set, as a coordinator elected by its voters would.</summary>

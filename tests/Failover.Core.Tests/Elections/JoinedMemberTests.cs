@@ -54,7 +54,8 @@ public sealed class JoinedMemberTests
         Assert.DoesNotContain("x", log.State.Members.Keys);
     }
 
-    private static SessionState Session(string member, long incarnation) => StateBuilder.Session(member, incarnation) with { IsJoined = true };
+    private static SessionState Session(string member, long incarnation) =>
+        StateBuilder.Session(member, incarnation) with { IsNonVoter = true };
 
     private static StateBuilder Join(StateBuilder log, string member, long incarnation) => log.Apply(
         new Command.OpenSession(Session(member, incarnation)),

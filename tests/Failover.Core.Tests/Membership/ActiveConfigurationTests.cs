@@ -9,16 +9,16 @@ public sealed class ActiveConfigurationTests
     public void A_stored_voter_set_makes_a_joining_member_a_voter()
     {
         var voters = Set(3, "a", "b");
-        var stored = ActiveConfiguration.AtStart("a", voters, isJoined: true);
+        var stored = ActiveConfiguration.AtStart("a", voters, startsAsNonVoter: true);
 
         Assert.Equal((true, 3L), (stored.HasVote, stored.Generation));
-        Assert.False(ActiveConfiguration.AtStart("a", stored: null, isJoined: true).HasVote);
+        Assert.False(ActiveConfiguration.AtStart("a", stored: null, startsAsNonVoter: true).HasVote);
     }
 
     [Fact]
     public void Any_later_voter_set_ends_the_log_of_a_voter_once()
     {
-        var active = ActiveConfiguration.AtStart("a", Set(2, "a"), isJoined: false);
+        var active = ActiveConfiguration.AtStart("a", Set(2, "a"), startsAsNonVoter: false);
         Assert.False(active.TryEnd(With(Set(2, "a"))));
         Assert.True(active.AppliesEntries && active.MayCoordinate);
 
@@ -32,7 +32,7 @@ public sealed class ActiveConfigurationTests
     [Fact]
     public void Only_a_voter_set_that_adds_it_ends_the_log_of_a_non_voting_member()
     {
-        var active = ActiveConfiguration.AtStart("a", stored: null, isJoined: true);
+        var active = ActiveConfiguration.AtStart("a", stored: null, startsAsNonVoter: true);
 
         Assert.False(active.TryEnd(With(Set(2, "b"))));
         Assert.True(active.TryEnd(With(Set(3, "a", "b"))));
@@ -41,7 +41,7 @@ public sealed class ActiveConfigurationTests
     [Fact]
     public void A_later_voter_set_does_not_remove_a_member_a_second_time()
     {
-        var voter = ActiveConfiguration.AtStart("a", Set(3, "a", "b", "c"), isJoined: false);
+        var voter = ActiveConfiguration.AtStart("a", Set(3, "a", "b", "c"), startsAsNonVoter: false);
         var removed = voter.Next(Set(4, "b", "c"));
 
         Assert.True(voter.EndsAt(Set(5, "c")));

@@ -118,8 +118,8 @@ public sealed class ManyCandidaciesTests
         var other = StateBuilder.Id("b");
         _member.Apply(new Command.Register(other, [Tenants[0]]), new Command.CloseSession(other, VacancyCause.Goodbye, "stopped"));
 
-        _member.Session.Declare("tenant", isComplete: true, _member.Now);
-        _member.Session.Declare("tenant", isComplete: true, _member.Now + TimeSpan.FromDays(2));
+        _member.Session.RecordKeyList("tenant", isComplete: true, _member.Now);
+        _member.Session.RecordKeyList("tenant", isComplete: true, _member.Now + TimeSpan.FromDays(2));
 
         Assert.Empty(SentLeaves);
     }

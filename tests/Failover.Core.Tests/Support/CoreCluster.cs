@@ -29,7 +29,7 @@ internal sealed class CoreCluster
     public CoreCluster()
     {
         _coordinator.StartCoordinating(_raftTerm, Log.State, _now);
-        Start(Voter, settings => settings with { IsJoined = false });
+        Start(Voter, settings => settings with { StartsAsNonVoter = false });
         Run(1);
     }
 
@@ -73,7 +73,8 @@ internal sealed class CoreCluster
     public void Start(string member, Func<MemberSettings, MemberSettings> configure)
     {
         var process = new Guid(++_lastId, 0, 0, new byte[8]);
-        var node = new Node(configure(new MemberSettings { Member = member, Process = process, IsJoined = true, Timing = Timing }));
+        var settings = new MemberSettings { Member = member, Process = process, StartsAsNonVoter = true, Timing = Timing };
+        var node = new Node(configure(settings));
         _nodes.Add(node);
         node.Session.Applied(Log.State, null, _now);
         node.Session.SetCoordinator(Voter, _now);
@@ -93,7 +94,7 @@ internal sealed class CoreCluster
         _nodes.Remove(Find(member));
     }
 
-    public void Declare(string member, string group, bool isComplete) => this[member].Declare(group, isComplete, _now);
+    public void RecordKeyList(string member, string group, bool isComplete) => this[member].RecordKeyList(group, isComplete, _now);
 
     /// <summary>Drops the member's channel, and keeps it from connecting until <see cref="Reconnect"/>.</summary>
     public void Disconnect(string member) => this[member].SetCoordinator(null, _now);

@@ -34,10 +34,10 @@ internal sealed class GroupScene
     }
 
     /// <summary>Joins the elections as part of a list.</summary>
-    public void Declare(string member, params string[] elections)
+    public void JoinList(string member, params string[] elections)
     {
-        Cluster[member].Join(elections.Select(election => new Registration(election, 0, Policy) { IsDeclared = true }));
-        Cluster.Declare(member, "tenant", isComplete: false);
+        Cluster[member].Join(elections.Select(election => new Registration(election, 0, Policy) { IsFromKeyList = true }));
+        Cluster.RecordKeyList(member, "tenant", isComplete: false);
         Cluster.Run(0.5);
     }
 
@@ -52,7 +52,7 @@ internal sealed class GroupScene
     {
         for (var read = 0; read < seconds; read++)
         {
-            Cluster.Declare(member, "tenant", isComplete);
+            Cluster.RecordKeyList(member, "tenant", isComplete);
             Cluster.Run(1);
         }
     }

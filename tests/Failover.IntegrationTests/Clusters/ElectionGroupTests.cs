@@ -44,7 +44,7 @@ public sealed class ElectionGroupTests
     }
 
     [Fact]
-    public async Task Declared_keys_are_spread_over_the_members_and_fail_over()
+    public async Task Listed_keys_are_spread_over_the_members_and_fail_over()
     {
         await using var cluster = await StartAsync(3);
         string[] keys = [.. Enumerable.Range(0, 60).Select(key => $"租户 {key}")];

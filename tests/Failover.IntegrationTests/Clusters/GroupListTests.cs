@@ -41,7 +41,7 @@ public sealed class GroupListTests
     }
 
     [Fact]
-    public async Task Under_approval_a_declared_key_waits_for_candidates_and_a_single_join_does_not()
+    public async Task Under_approval_a_listed_key_waits_for_candidates_and_a_single_join_does_not()
     {
         await using var cluster = new TestCluster(
             1,
@@ -52,9 +52,9 @@ public sealed class GroupListTests
         var groups = cluster["w1"].Groups;
         await (await groups.JoinAsync(Tenant, "first", Token)).WaitForLeadershipAsync(Token).SoonAsync();
 
-        await groups.SetAsync(Tenant, ["declared"], Token);
+        await groups.SetAsync(Tenant, ["listed"], Token);
         await groups.JoinAsync(Tenant, "joined", Token);
-        await cluster.WaitForLeaderAsync("tenant~declared");
+        await cluster.WaitForLeaderAsync("tenant~listed");
         await cluster.WaitForLeaderAsync("tenant~joined");
 
         // A vacancy lasts no time if the entry that creates the election also promotes its leader.

@@ -175,7 +175,7 @@ internal sealed class MaintainedCluster : IAsyncDisposable
         var groups = Members[replica].Groups;
         if (keys.Length < 1_000)
         {
-            // Unlike a declared key, a joined one does not wait for more candidates.
+            // Unlike a key from a list, a single key does not wait for more candidates.
             await Task.WhenAll(keys.Select(key => groups.JoinAsync(Group, key, Token)));
             return;
         }

@@ -104,7 +104,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
             var (member, joined) = (process.Host.Member, process.Application.Joined);
             var registered = state.Elections.Values.Where(election => IsInGroup(election.Name)
                 && election.Candidates.TryGetValue(member, out var candidate)
-                && (candidate.Process == process.Id || process.Application.HasDeclared));
+                && (candidate.Process == process.Id || process.Application.HasKeyList));
             Require(joined.SetEquals(registered.Select(election => election.Name)), $"the log disagrees with what {member} has joined");
             Require(process.Leaderships.Terms.Keys.Where(IsInGroup).All(joined.Contains), $"{member} still leads an election that it left");
             foreach (var name in joined)
@@ -151,10 +151,10 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         }
     }
 
-    /// <summary>A declaration leaves the keys of an earlier process at once, and a complete list leaves orphans after a delay.</summary>
+    /// <summary>A key list leaves the keys of an earlier process at once, and a complete list leaves orphans after a delay.</summary>
     private bool MayLeaveUnjoined(MemberProcess process, string name)
     {
-        if (process.Application.HasDeclared && _everRegistered.Contains((process.Host.Member, name)))
+        if (process.Application.HasKeyList && _everRegistered.Contains((process.Host.Member, name)))
         {
             return true;
         }
@@ -252,7 +252,7 @@ internal sealed class GroupCheck(World world) : Check(world, "groups")
         foreach (var ledger in _elections.Values)
         {
             ledger.Leader = ledger.Leader == member ? null : ledger.Leader;
-            if (session.IsJoined)
+            if (session.IsNonVoter)
             {
                 ledger.Candidates.Remove(member);
             }

@@ -21,7 +21,7 @@ internal sealed class NothingLostCheck(World world, ApprovalCheck approvals) : C
 
     public override void Finish()
     {
-        foreach (var process in World.Processes.Where(process => process.Host.Raft is not null || process.Host.IsJoined))
+        foreach (var process in World.Processes.Where(process => process.Host.Raft is not null || process.Host.StartsAsNonVoter))
         {
             var state = process.State;
             Require(state.Index == _lastIndex, $"{process.Host.Member} ends at entry {state.Index} of {_lastIndex}");

@@ -13,10 +13,10 @@ internal sealed class Application(MemberProcess process, Prng random)
     /// <summary>The elections that this process has left at any time, with the index that it had applied at the latest leave.</summary>
     public Dictionary<string, long> LeftAtIndex { get; } = [];
 
-    /// <summary>Whether it has declared its keys, and thereby left all others.</summary>
-    public bool HasDeclared { get; private set; }
+    /// <summary>Whether it has joined a list of keys, and thereby left all others.</summary>
+    public bool HasKeyList { get; private set; }
 
-    /// <summary>When it first declared the complete list of the group, or null.</summary>
+    /// <summary>When it first joined the complete list of the group, or null.</summary>
     public long? CompleteSince { get; private set; }
 
     private World World => process.World;
@@ -24,7 +24,7 @@ internal sealed class Application(MemberProcess process, Prng random)
     /// <summary>Joins the elections, and leaves all others of the group.</summary>
     public void Follow(string group, IEnumerable<Registration> registrations, KeyList list, TimeSpan now)
     {
-        Registration[] wanted = [.. registrations.Select(registration => registration with { IsDeclared = list != KeyList.None })];
+        Registration[] wanted = [.. registrations.Select(registration => registration with { IsFromKeyList = list != KeyList.None })];
         string[] left = [.. Joined.Except(wanted.Select(registration => registration.Election))];
         foreach (var name in left)
         {
@@ -41,8 +41,8 @@ internal sealed class Application(MemberProcess process, Prng random)
 
         if (list != KeyList.None)
         {
-            HasDeclared = true;
-            process.Session.Declare(group, isComplete: list == KeyList.Complete, now);
+            HasKeyList = true;
+            process.Session.RecordKeyList(group, isComplete: list == KeyList.Complete, now);
         }
     }
 

@@ -14,7 +14,7 @@ internal sealed class Host(int hostId, string member, HostClock clock, RaftNode?
     public string Member { get; set; } = member;
 
     /// <summary>Whether the member is configured with <c>Join</c>.</summary>
-    public bool IsJoined { get; init; }
+    public bool StartsAsNonVoter { get; init; }
 
     public HostClock Clock => clock;
 

@@ -6,9 +6,9 @@ internal enum KeyList
     /// <summary>It joins and leaves single keys.</summary>
     None,
 
-    /// <summary>It declares the keys of its member.</summary>
-    Declared,
+    /// <summary>It lists the keys of its member.</summary>
+    Own,
 
-    /// <summary>It declares the keys of the whole group.</summary>
+    /// <summary>It lists the keys of the whole group.</summary>
     Complete,
 }

@@ -50,7 +50,7 @@ internal sealed class LeadershipView(MemberProcess process)
         process.World.History.Beginning(process, election, term);
         _terms[election] = term;
         process.World.History.Began(process, election, term);
-        if (process.Host.IsJoined)
+        if (process.Host.StartsAsNonVoter)
         {
             process.World.Coverage.Mark("led by a non-voting member");
         }

@@ -17,7 +17,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     private ClusterState _applied = ClusterState.Initial;
 
     public ActiveConfiguration Active { get; private set; } =
-        ActiveConfiguration.AtStart(process.Host.Member, process.Host.StoredVoters, process.Host.IsJoined);
+        ActiveConfiguration.AtStart(process.Host.Member, process.Host.StoredVoters, process.Host.StartsAsNonVoter);
 
     public bool HasVote => Active.HasVote;
 

@@ -272,7 +272,7 @@ internal sealed class MemberProcess
 
     /// <summary>Like the driver, takes a non-voting member's address from its connection, not from its message.</summary>
     private static SessionMessage WithEndPoint(ChannelEnd channel, SessionMessage message) =>
-        message is SessionMessage.Hello { Session.IsJoined: true } hello
+        message is SessionMessage.Hello { Session.IsNonVoter: true } hello
             ? hello with { Session = hello.Session with { EndPoint = DnsTable.EndPointOf(channel.Other.Process.Host.Id) } }
             : message;
 

@@ -2,7 +2,7 @@ using Failover.Raft;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>Runs one process's campaigns as the product's <c>Candidacy</c> and <c>VoteCollector</c> do.</summary>
+/// <summary>Runs one process's campaigns as the product's <c>CampaignRunner</c> and <c>VoteCollector</c> do.</summary>
 internal sealed class RaftCandidate(RaftGroup group, RaftNode node)
 {
     private readonly List<Action<bool>> _rivals = [];

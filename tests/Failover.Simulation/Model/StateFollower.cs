@@ -69,8 +69,12 @@ internal sealed class StateFollower(World world, MemberProcess process)
             return;
         }
 
-        var update = server.Log.Recent.FindUpdate(query) with { Coordinator = server.Log.KnownCoordinator, IsJoined = !server.Log.HasVote };
-        if (update.IsEmpty && !update.IsJoined && (update.Coordinator is null || update.Coordinator == _coordinator))
+        var update = server.Log.Recent.FindUpdate(query) with
+        {
+            Coordinator = server.Log.KnownCoordinator,
+            IsNonVoter = !server.Log.HasVote,
+        };
+        if (update.IsEmpty && !update.IsNonVoter && (update.Coordinator is null || update.Coordinator == _coordinator))
         {
             server.Log.WhenChanged(isAlive =>
             {
@@ -129,7 +133,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
             return;
         }
 
-        if (update.IsJoined)
+        if (update.IsNonVoter)
         {
             // Otherwise two non-voting members could follow each other.
             world.Scheduler.After(Timeout / 8, () => TryNextVoter(request));

@@ -45,7 +45,12 @@ internal sealed class World
         {
             var clock = new HostClock(Random.Between(1_000_000, 1_000_000_000), Random.Between(-9_900, 9_900));
             var name = settings.ChangesVoters ? WorldSettings.NameOf(hostId) : $"j{hostId}";
-            Joined.Add(new Host(hostId, name, clock, null) { Lease = settings.Lease, IsJoined = true, CanVote = settings.ChangesVoters });
+            Joined.Add(new Host(hostId, name, clock, null)
+            {
+                Lease = settings.Lease,
+                StartsAsNonVoter = true,
+                CanVote = settings.ChangesVoters,
+            });
             Joined[^1].IsLost = settings.StartsFirst && Joined.Count > settings.Joined / 2;
         }
     }
@@ -134,7 +139,7 @@ internal sealed class World
         if (host.Process is null)
         {
             host.Lease = Settings.LeasesDiffer ? Settings.Lease * Random.Between(2, 4) / 2 : Settings.Lease;
-            if (host is { IsJoined: true, CanVote: false } && Random.Chance(50))
+            if (host is { StartsAsNonVoter: true, CanVote: false } && Random.Chance(50))
             {
                 // Autoscaled instances get a new name each time.
                 host.Member = $"j{host.Id}-{Scheduler.Now}";
@@ -291,7 +296,7 @@ internal sealed class World
     {
         Member = host.Member,
         Process = process,
-        IsJoined = host.IsJoined,
+        StartsAsNonVoter = host.StartsAsNonVoter,
         CanVote = host.CanVote,
         ManyLeaderships = Settings.CommandsPerEntry,
         MaxCandidaciesInFlight = Settings.CandidaciesInFlight,
@@ -314,7 +319,7 @@ internal sealed class World
     public CoordinatorSettings CoordinatorSettings(Host host) => new()
     {
         Self = host.Member,
-        Members = host.IsJoined ? [] : [.. Enumerable.Range(0, Settings.Members).Select(WorldSettings.NameOf)],
+        Members = host.StartsAsNonVoter ? [] : [.. Enumerable.Range(0, Settings.Members).Select(WorldSettings.NameOf)],
         Timing = new Timing
         {
             Lease = host.Lease,
@@ -328,7 +333,7 @@ internal sealed class World
         ResignationQuarantine = TimeSpan.FromMilliseconds(QuarantineMs),
     };
 
-    private int PriorityOf(Host host) => host.Id < Settings.Members ? Settings.Priorities[host.Id] : host.IsJoined ? 1 : 9;
+    private int PriorityOf(Host host) => host.Id < Settings.Members ? Settings.Priorities[host.Id] : host.StartsAsNonVoter ? 1 : 9;
 
     private void Accept(MemberProcess from, MemberProcess server, string member, long back)
     {

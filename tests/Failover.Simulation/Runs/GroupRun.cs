@@ -31,7 +31,7 @@ internal static class GroupRun
         var list = (seed % 4) switch
         {
             0 => KeyList.Complete,
-            2 => KeyList.Declared,
+            2 => KeyList.Own,
             _ => KeyList.None,
         };
         var world = new World(settings, ~seed, coverage, trace: false);

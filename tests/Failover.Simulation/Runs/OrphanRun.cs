@@ -63,7 +63,7 @@ internal sealed class OrphanRun(World world)
         process.Die(silently: false);
         Wait(4 * Second);
         Follow(standby, KeyList.None);
-        Read(standby, KeyList.Declared, seconds: 4);
+        Read(standby, KeyList.Own, seconds: 4);
         Expect("while the list is not complete", Guarded, Orphan);
 
         Read(standby, KeyList.Complete, seconds: 1);

@@ -58,9 +58,9 @@ public sealed class AddressListTests
     [Fact]
     public void An_empty_list_is_harmless_if_the_other_one_is_set()
     {
-        Assert.False(OptionsTester.Accept(("Join", ""), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).IsJoined);
-        Assert.True(OptionsTester.Accept(("Join", "127.0.0.1:7101"), ("Members", "")).IsJoined);
-        Assert.True(OptionsTester.Accept(("Join", ""), ("Join:0", "127.0.0.1:7101")).IsJoined);
+        Assert.False(OptionsTester.Accept(("Join", ""), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).StartsAsNonVoter);
+        Assert.True(OptionsTester.Accept(("Join", "127.0.0.1:7101"), ("Members", "")).StartsAsNonVoter);
+        Assert.True(OptionsTester.Accept(("Join", ""), ("Join:0", "127.0.0.1:7101")).StartsAsNonVoter);
     }
 
     [Fact]

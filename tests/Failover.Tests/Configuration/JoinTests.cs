@@ -11,7 +11,7 @@ public sealed class JoinTests
     {
         var settings = OptionsTester.Accept(("Join:0", "localhost:7101"), ("Join:1", "127.0.0.1:7102"));
 
-        Assert.True(settings.IsJoined);
+        Assert.True(settings.StartsAsNonVoter);
         Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.InitialVoters.Join);
         Assert.Equal(new IPEndPoint(IPAddress.Loopback, 0), settings.ListenEndPoint);
         Assert.Contains($"-{Environment.ProcessId}-", settings.Self, StringComparison.Ordinal);

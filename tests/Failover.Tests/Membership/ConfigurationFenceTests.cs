@@ -11,7 +11,7 @@ namespace Failover.Tests.Membership;
 public sealed class ConfigurationFenceTests
 {
     private readonly ClusterStateMachine _machine = new();
-    private readonly ActiveConfiguration _first = ActiveConfiguration.AtStart("a", stored: null, isJoined: false);
+    private readonly ActiveConfiguration _first = ActiveConfiguration.AtStart("a", stored: null, startsAsNonVoter: false);
     private readonly List<FinalSnapshot> _ended = [];
 
     [Fact]

@@ -48,7 +48,7 @@ public sealed class VoterConnectorTests
     public async Task Every_address_of_a_name_is_tried()
     {
         _dns = [1, 2, 3, 4];
-        _listening[At(2)] = () => new FakeVoter("self", new StateUpdate { IsJoined = true });
+        _listening[At(2)] = () => new FakeVoter("self", new StateUpdate { IsNonVoter = true });
         _listening[At(4)] = () => new FakeVoter("n4", Ready);
 
         await using var connection = await ConnectAsync(Connector(Joining(Name)));
@@ -109,7 +109,7 @@ public sealed class VoterConnectorTests
     private static VoterConfiguration Joining(params EndPoint[] join) => new([]) { Join = [.. join] };
 
     private static VoterRating Rate(VoterConnection connection) =>
-        connection.Response.IsJoined ? throw new IOException("not a voter")
+        connection.Response.IsNonVoter ? throw new IOException("not a voter")
         : connection.Response.Coordinator is null ? VoterRating.Waiting
         : VoterRating.Ready;
 

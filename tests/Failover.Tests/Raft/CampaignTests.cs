@@ -18,7 +18,7 @@ public sealed class CampaignTests
         var rejected = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
         await Eventually.TrueAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
-        third.Log.Node.Candidacy.Ended += () => rejected.TrySetResult();
+        third.Log.Node.Campaigns.Ended += () => rejected.TrySetResult();
 
         third.Log.ReplaceCoordinator("m1", term, rank: 0);
         await rejected.Task.WaitAsync(TimeSpan.FromMinutes(1), Token);
@@ -93,7 +93,7 @@ public sealed class CampaignTests
         await using var cluster = await ManualCluster.StartAsync(3);
         var follower = cluster.Member("m2");
         var campaigned = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        follower.Log.Node.Candidacy.Ended += () => campaigned.TrySetResult();
+        follower.Log.Node.Campaigns.Ended += () => campaigned.TrySetResult();
         RaftRequest[] stale =
         [
             new RaftRequest.Append(0, 0, 0, 0, []),

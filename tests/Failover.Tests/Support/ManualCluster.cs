@@ -30,5 +30,5 @@ internal static class ManualCluster
 
     /// <summary>Waits until DotNext's timer has expired, and it waits for this member's turn.</summary>
     public static Task UntilReadyToCampaignAsync(this RaftTestMember member) =>
-        Eventually.TrueAsync(() => !member.Log.Node.Candidacy.Turn.CurrentWait.Task.IsCompleted);
+        Eventually.TrueAsync(() => !member.Log.Node.Campaigns.Turn.CurrentWait.Task.IsCompleted);
 }

@@ -29,7 +29,7 @@ internal static class StoredLog
     {
         var token = TestContext.Current.CancellationToken;
         var machine = new ConfigurationFence(
-            new ClusterStateMachine(), ActiveConfiguration.AtStart(settings.Self, stored: null, isJoined: false), _ => { });
+            new ClusterStateMachine(), ActiveConfiguration.AtStart(settings.Self, stored: null, startsAsNonVoter: false), _ => { });
         Exception? failure = null;
         await using (
             var log = await OpenLog.OpenAsync(settings, machine, TestEpochs.Create(), () => long.MaxValue, error => failure = error, token))

@@ -29,7 +29,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
     /// </summary>
     public bool MayReplace(SessionState older, SessionState newer, ClusterState state) =>
         older.Process == newer.Process
-        || (context.Voters.Count == 1 && !newer.IsJoined && (older.Lease is not { ExpiryOnly: true } || LeadsNothing(older, state)))
+        || (context.Voters.Count == 1 && !newer.IsNonVoter && (older.Lease is not { ExpiryOnly: true } || LeadsNothing(older, state)))
         || (older.EndPoint is not null && older.EndPoint == newer.EndPoint && LeadsNothing(older, state));
 
     public void ReceivedGoodbye(SessionId session, string? handOverReason) => _goodbyes[session.Member] = handOverReason is null

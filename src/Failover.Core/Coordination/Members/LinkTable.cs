@@ -56,5 +56,5 @@ internal sealed class LinkTable
 
     /// <summary>Counts the distinct voters among the links.</summary>
     public static int CountVoters(IEnumerable<Link> links) =>
-        links.Where(link => !link.Session.IsJoined).Select(link => link.Id.Member).Distinct(StringComparer.Ordinal).Count();
+        links.Where(link => !link.Session.IsNonVoter).Select(link => link.Id.Member).Distinct(StringComparer.Ordinal).Count();
 }

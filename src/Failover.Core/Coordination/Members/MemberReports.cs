@@ -164,18 +164,18 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
                 AwaitCandidates(plan.State, registration);
             }
 
-            plan.Add(new Command.Register(session.Id, [.. batch.Select(registration => registration with { IsDeclared = false })]));
+            plan.Add(new Command.Register(session.Id, [.. batch.Select(registration => registration with { IsFromKeyList = false })]));
             max -= batch.Count;
         }
     }
 
     /// <summary>
-    /// Makes a new declared key wait for more candidates if it will not be balanced later. Otherwise the first member to register would
+    /// Makes a new listed key wait for more candidates if it will not be balanced later. Otherwise the first member to register would
     /// keep all keys of the list.
     /// </summary>
     private void AwaitCandidates(ClusterState state, Registration registration)
     {
-        if (registration.IsDeclared
+        if (registration.IsFromKeyList
             && ApprovalRules.MayRequireApproval(registration.Policy)
             && !state.Elections.ContainsKey(registration.Election))
         {

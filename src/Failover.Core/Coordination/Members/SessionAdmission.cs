@@ -61,7 +61,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         {
             Probe(link);
         }
-        else if (link.Session is { IsJoined: true, EndPoint: null })
+        else if (link.Session is { IsNonVoter: true, EndPoint: null })
         {
             // It has no endpoint to probe, so only its lease shows whether it is alive.
             _verified[id.Member] = link.Session;
@@ -95,7 +95,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
                 _endPoints[link.Id] = endPoint;
             }
         }
-        else if (isThatProcess || link.Session.IsJoined)
+        else if (isThatProcess || link.Session.IsNonVoter)
         {
             _verified[link.Id.Member] = link.Session with { EndPoint = isThatProcess ? response.EndPoint : null };
         }
@@ -111,7 +111,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     public void Opened(SessionState session)
     {
         if (_verified.TryGetValue(session.Id.Member, out var verified)
-            && (verified.Id.Incarnation <= session.Id.Incarnation || session.IsJoined))
+            && (verified.Id.Incarnation <= session.Id.Incarnation || session.IsNonVoter))
         {
             _verified.Remove(session.Id.Member);
         }
@@ -190,7 +190,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             return null;
         }
 
-        if (!link.Session.IsJoined)
+        if (!link.Session.IsNonVoter)
         {
             return isVoter
                 ? null
@@ -226,7 +226,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             .FirstOrDefault(other => other != member && other.Equals(member, StringComparison.OrdinalIgnoreCase));
 
     private bool CanProbe(Link link) =>
-        link.Session is not { IsJoined: true, EndPoint: null }
+        link.Session is not { IsNonVoter: true, EndPoint: null }
         && _probes.Values.Count(probed => probed.Id.Member == link.Id.Member) < MemberLimits.Probes;
 
     /// <summary>Probes a voter at its configured address, or a non-voting member at the endpoint of its session.</summary>
@@ -234,7 +234,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     {
         var probe = context.NextId();
         _probes[probe] = link;
-        context.Output(new CoordinatorOutput.Probe(probe, link.Id.Member, link.Session.IsJoined ? link.Session.EndPoint : null));
+        context.Output(new CoordinatorOutput.Probe(probe, link.Id.Member, link.Session.IsNonVoter ? link.Session.EndPoint : null));
     }
 
     private void Accept(Link link)

@@ -120,7 +120,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         }
 
         var sent = 0;
-        foreach (var link in context.Links.Accepted.Where(link => !link.Session.IsJoined && link.Id.Member != leader.Member))
+        foreach (var link in context.Links.Accepted.Where(link => !link.Session.IsNonVoter && link.Id.Member != leader.Member))
         {
             sent++;
             context.Send(link, new SessionMessage.Probe(leader.Member) { EndPoint = endPoint });

@@ -14,7 +14,7 @@ namespace Failover.Hosting;
 internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegistrations registrations, bool isDesignTime)
     : IFailoverBuilder
 {
-    private readonly ElectionKeys _keys = new(services);
+    private readonly KeyedElectionRegistrar _keyedElections = new(services);
 
     /// <inheritdoc />
     public IServiceCollection Services { get; } = services;
@@ -29,7 +29,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         Registrations.AddElection(name, configure);
-        _keys.Add(name);
+        _keyedElections.Add(name);
         return this;
     }
 
@@ -40,7 +40,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     {
         AddLeaderService(DescribeLeaderService(typeof(TService), election));
         Services.TryAddScoped<TService>();
-        _keys.Add(election);
+        _keyedElections.Add(election);
         return this;
     }
 
@@ -90,7 +90,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         Services.TryAddScoped<TService>();
         foreach (var partition in set.Partitions)
         {
-            _keys.Add(partition.Election);
+            _keyedElections.Add(partition.Election);
         }
     }
 

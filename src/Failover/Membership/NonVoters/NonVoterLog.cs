@@ -124,7 +124,7 @@ internal sealed class NonVoterLog(
     {
         // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
         (true, { IsEmpty: false }) => VoterRating.Ready,
-        (_, { IsJoined: true }) => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
+        (_, { IsNonVoter: true }) => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
         (true, { Coordinator: not null }) => VoterRating.Ready,
         _ => VoterRating.Waiting,
     };
@@ -155,7 +155,7 @@ internal sealed class NonVoterLog(
                 Outage = new Outage(text, update.UnreachableVoters);
             }
 
-            if (update.IsJoined)
+            if (update.IsNonVoter)
             {
                 return;
             }
@@ -200,7 +200,7 @@ internal sealed class NonVoterLog(
             SetCoordinator(null);
         }
 
-        if (!update.IsJoined || !update.IsEmpty)
+        if (!update.IsNonVoter || !update.IsEmpty)
         {
             voters.Update(current => current.WithHosts(update.FormerVoters).WithPublished(update.Voters));
         }

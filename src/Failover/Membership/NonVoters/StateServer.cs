@@ -80,11 +80,11 @@ internal sealed class StateServer(
                 MissingLinks = feed.FindMissingLinks() is { Count: > 0 } links ? links : null,
                 Voters = current.Members.Keys.ToDictionary(name => name, current.AddressOf, StringComparer.Ordinal),
                 FormerVoters = current.FormerHosts is { Count: > 0 } former ? former : null,
-                IsJoined = !current.HasVote || history.Abandonment is not null,
+                IsNonVoter = !current.HasVote || history.Abandonment is not null,
             };
             var left = maxWait - timeProvider.GetElapsedTime(started);
             if (!update.IsEmpty || sent is null
-                || (update.Coordinator, update.Outage, update.IsJoined) != (sent.Coordinator, sent.Outage, sent.IsJoined)
+                || (update.Coordinator, update.Outage, update.IsNonVoter) != (sent.Coordinator, sent.Outage, sent.IsNonVoter)
                 || left <= TimeSpan.Zero)
             {
                 return update;

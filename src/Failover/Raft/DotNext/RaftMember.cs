@@ -97,7 +97,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     public async Task<Result<PreVoteResult>> PreVoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token)
     {
         var isElected = IsRemote
-            || await node.Candidacy.ElectAsync(new Ballot(term + 1, lastLogIndex, lastLogTerm), token).ConfigureAwait(false);
+            || await node.Campaigns.ElectAsync(new Ballot(term + 1, lastLogIndex, lastLogTerm), token).ConfigureAwait(false);
         return new() { Term = term, Value = isElected ? PreVoteResult.Accepted : PreVoteResult.RejectedByLeader };
     }
 
@@ -105,7 +105,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// Called when DotNext counts the votes. They were collected earlier, and are valid only for exactly this Raft term and log.
     /// </summary>
     public Task<Result<bool>> VoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token) =>
-        Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.CountVote(new(term, lastLogIndex, lastLogTerm)) });
+        Task.FromResult(new Result<bool> { Term = term, Value = node.Campaigns.CountVote(new(term, lastLogIndex, lastLogTerm)) });
 
     /// <inheritdoc />
     public Task<Result<ReplicationStatus>> AppendEntriesAsync<TEntry, TList>(

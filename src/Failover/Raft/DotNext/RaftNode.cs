@@ -9,7 +9,7 @@ namespace Failover.Raft;
 
 /// <summary>
 /// The local Raft node. DotNext enforces the Raft rules, and this class decides when to campaign. DotNext's short timer expires once, after
-/// which it requests pre-votes and waits until <see cref="Candidacy.ElectAsync"/> returns. A campaign can therefore begin at any time.
+/// which it requests pre-votes and waits until <see cref="CampaignRunner.ElectAsync"/> returns. A campaign can therefore begin at any time.
 /// </summary>
 internal sealed class RaftNode : RaftCluster<RaftMember>
 {
@@ -44,8 +44,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         Trace = trace;
         Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
         IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
-        Candidacy = new Candidacy(this, voters, timer, new VoteCollector(voters, links, timer, terms, trace), time);
-        Candidacy.Ended += () => StateChanged?.Invoke();
+        Campaigns = new CampaignRunner(this, voters, timer, new VoteCollector(voters, links, timer, terms, trace), time);
+        Campaigns.Ended += () => StateChanged?.Invoke();
         LeaderChanged += OnLeaderChanged;
     }
 
@@ -54,7 +54,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     public DurableLog Log => (DurableLog)AuditTrail;
 
-    public Candidacy Candidacy { get; }
+    public CampaignRunner Campaigns { get; }
 
     public IdleRounds IdleRounds { get; }
 
@@ -109,7 +109,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     }
 
     /// <summary>Signals that it is this member's turn to campaign.</summary>
-    public void Campaign() => Candidacy.Turn.Begin();
+    public void Campaign() => Campaigns.Turn.Begin();
 
     /// <summary>
     /// Responds to a ping, or to a heartbeat from the current leader, without waiting for the disk, the thread pool or DotNext's lock. The
@@ -249,7 +249,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         Trace.OnResigning(reason);
         _timer.OnResigned();
-        Candidacy.Turn.End();
+        Campaigns.Turn.End();
         return await ResignAsync(token).ConfigureAwait(false);
     }
 
@@ -273,7 +273,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>Votes for the ballot if DotNext's rules allow it.</summary>
     public async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
     {
-        var (wait, before) = (Candidacy.Turn.CurrentWait, Log.RaftTerm);
+        var (wait, before) = (Campaigns.Turn.CurrentWait, Log.RaftTerm);
         var vote = await VoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
             .ConfigureAwait(false);
         if (vote.Value || Log.RaftTerm > before)
@@ -323,7 +323,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (leader is { IsRemote: false })
         {
-            Candidacy.OnLeading();
+            Campaigns.OnLeading();
 
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
             var progress = new ProgressTracker(_voters, AuditTrail.Term, _time) { Ended = _voters.Quorum == 1 ? default : ConsensusToken };
@@ -335,7 +335,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
             Log.BeginLeading(progress);
             _timer.OnElected();
-            Candidacy.Turn.End();
+            Campaigns.Turn.End();
         }
 
         StateChanged?.Invoke();
@@ -364,7 +364,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         var entries = new LogEntryProducer<BinaryLogEntry>(
             [.. fresh.Entries.Select(entry => new BinaryLogEntry { Term = entry.Term, Content = entry.Content })]);
         await using var entriesDisposal = entries.ConfigureAwait(false);
-        var wait = Candidacy.Turn.CurrentWait;
+        var wait = Campaigns.Turn.CurrentWait;
         var response = await AppendEntriesAsync(
             leader.Id,
             append.RaftTerm,
@@ -398,7 +398,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             return new RaftResponse(Log.RaftTerm, RaftVerdict.Yes);
         }
 
-        var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Candidacy.Turn.CurrentWait);
+        var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Campaigns.Turn.CurrentWait);
         var response = await InstallSnapshotAsync(leader.Id, install.RaftTerm, snapshot, position.Index, AuditTrail.Version, LifecycleToken)
             .ConfigureAwait(false);
         if (response.Value != HeartbeatResult.Rejected)
@@ -414,7 +414,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (_timer.OnLeaderMessage(raftTerm))
         {
-            Candidacy.Turn.End();
+            Campaigns.Turn.End();
             if (Trace.OnLeaderMessage(leader, raftTerm))
             {
                 TraceState();

@@ -12,7 +12,7 @@ internal sealed class VoteResponder(RaftNode node, ElectionTimer timer, TimeProv
     private async Task<VoteResult> DecideAsync(RaftMember candidate, RaftRequest.Vote vote)
     {
         var ballot = new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm);
-        while (await node.Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false))
+        while (await node.Campaigns.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false))
         {
             if (node.HasLiveLeader)
             {
@@ -28,7 +28,7 @@ internal sealed class VoteResponder(RaftNode node, ElectionTimer timer, TimeProv
             if (await node.RequestVoteAsync(candidate.Id, ballot).ConfigureAwait(false))
             {
                 timer.OnVoted();
-                node.Candidacy.Turn.End();
+                node.Campaigns.Turn.End();
                 return VoteResult.Granted;
             }
 

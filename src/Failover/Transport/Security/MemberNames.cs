@@ -60,10 +60,10 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
 
     /// <summary>Returns a function that explains why other members would reject a member's certificate, or returns null.</summary>
     /// <param name="member">The member's name.</param>
-    /// <param name="isJoined">Whether it starts as a non-voting member.</param>
+    /// <param name="startsAsNonVoter">Whether it starts as a non-voting member.</param>
     /// <param name="canVote">Whether it is a voter or can become one.</param>
-    public Func<X509Certificate2, string?> CreateValidator(string member, bool isJoined, bool canVote) => certificate =>
-        !isJoined || canVote ? FindProblem(certificate, member) : FindNonVoterProblem(certificate, member);
+    public Func<X509Certificate2, string?> CreateValidator(string member, bool startsAsNonVoter, bool canVote) => certificate =>
+        !startsAsNonVoter || canVote ? FindProblem(certificate, member) : FindNonVoterProblem(certificate, member);
 
     /// <summary>Returns why a certificate does not identify the given voter, or null if it does.</summary>
     public string? FindProblem(X509Certificate2 certificate, string member)

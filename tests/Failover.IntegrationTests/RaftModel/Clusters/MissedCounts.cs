@@ -7,7 +7,7 @@ namespace Failover.IntegrationTests.RaftModel.Clusters;
 internal sealed class MissedCounts
 {
     private readonly ConcurrentQueue<long> _raftTerms = [];
-    private readonly Candidacy _candidacy;
+    private readonly CampaignRunner _campaigns;
     private readonly int _voters;
 
     /// <param name="cluster">The cluster.</param>
@@ -17,8 +17,8 @@ internal sealed class MissedCounts
     {
         miss ??= static () => throw new OperationCanceledException();
         _voters = cluster.Members.Count;
-        _candidacy = cluster.LogOf(member).Node.Candidacy;
-        _candidacy.Counting = ballot =>
+        _campaigns = cluster.LogOf(member).Node.Campaigns;
+        _campaigns.Counting = ballot =>
         {
             _raftTerms.Enqueue(ballot.RaftTerm);
             miss();
@@ -35,5 +35,5 @@ internal sealed class MissedCounts
         return Eventually.TrueAsync(() => _raftTerms.Count >= expected, () => $"{_raftTerms.Count} of {expected} votes were counted");
     }
 
-    public void End() => _candidacy.Counting = null;
+    public void End() => _campaigns.Counting = null;
 }

@@ -43,13 +43,13 @@ public sealed class MemberNamesTests
     {
         var own = Authority.Issue("failover://shop/n4");
 
-        Assert.Null(_names.CreateValidator("n4", isJoined: true, canVote: true)(own));
+        Assert.Null(_names.CreateValidator("n4", startsAsNonVoter: true, canVote: true)(own));
         Assert.Null(_names.FindNonVoterProblem(own, "n4"));
         Assert.NotNull(_names.FindNonVoterProblem(own, "n5"));
         Assert.Null(_names.FindProblem(own, "n4"));
         Assert.Contains(
             "a certificate of member 'n4' must be for n4 or failover://shop/n4",
-            _names.CreateValidator("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
+            _names.CreateValidator("n4", startsAsNonVoter: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
             StringComparison.Ordinal);
     }
 

@@ -6,7 +6,7 @@ namespace Failover.Hosting;
 /// Registers an <see cref="ILeaderElection"/> under each election's name, for containers such as Lamar that do not support
 /// <see cref="KeyedService.AnyKey"/>. Unlike <c>TryAddKeyedSingleton</c>, it does not scan all services for each of thousands of names.
 /// </summary>
-internal sealed class ElectionKeys(IServiceCollection services)
+internal sealed class KeyedElectionRegistrar(IServiceCollection services)
 {
     private readonly HashSet<object> _registered = [];
     private int _examined;

@@ -3,17 +3,17 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-public sealed class DeclaredKeysTests
+public sealed class ListedKeysTests
 {
     private readonly GroupScene _scene = new() { Policy = Approved() };
 
     [Fact]
-    public void Declared_keys_that_need_approval_start_spread_over_members_that_start_together()
+    public void Listed_keys_that_need_approval_start_spread_over_members_that_start_together()
     {
         _scene.Start("c");
         foreach (var member in new[] { "a", "b", "c" })
         {
-            _scene.Declare(member, Tenants(300));
+            _scene.JoinList(member, Tenants(300));
         }
 
         Assert.Empty(_scene.Cluster.Promotions);
@@ -23,9 +23,9 @@ public sealed class DeclaredKeysTests
     }
 
     [Fact]
-    public void A_single_join_does_not_wait_even_in_a_declared_group()
+    public void A_single_join_does_not_wait_even_in_a_group_with_a_key_list()
     {
-        _scene.Declare("a", Tenants(2));
+        _scene.JoinList("a", Tenants(2));
 
         _scene.Join("a", Acme);
 
@@ -33,19 +33,19 @@ public sealed class DeclaredKeysTests
     }
 
     [Fact]
-    public void Declared_keys_with_the_automatic_policy_do_not_wait()
+    public void Listed_keys_with_the_automatic_policy_do_not_wait()
     {
         _scene.Policy = PromotionPolicy.Automatic;
 
-        _scene.Declare("a", Acme);
+        _scene.JoinList("a", Acme);
 
         Assert.Equal([(Acme, "a")], _scene.Cluster.Promotions);
     }
 
     [Fact]
-    public void Declared_keys_do_not_wait_once_the_candidates_are_the_voters()
+    public void Listed_keys_do_not_wait_once_the_candidates_are_the_voters()
     {
-        _scene.Declare(CoreCluster.Voter, Acme);
+        _scene.JoinList(CoreCluster.Voter, Acme);
 
         Assert.Equal([(Acme, CoreCluster.Voter)], _scene.Cluster.Promotions);
     }

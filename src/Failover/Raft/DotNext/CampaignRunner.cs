@@ -3,7 +3,7 @@ using Failover.Sessions;
 namespace Failover.Raft;
 
 /// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
-internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
+internal sealed class CampaignRunner(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
 {
     /// <summary>
     /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
