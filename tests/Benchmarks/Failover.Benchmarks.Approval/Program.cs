@@ -8,6 +8,8 @@ using Failover.Benchmarks.Approval;
 // Or measures 'failover approve --all' for 1,024 requests, with each build's own members and CLI.
 //   all [RUNS [NAME=PROGRAM...]]
 // To measure an earlier release, copy this folder into a checkout of it, build it there, and pass that Failover.Benchmarks.Approval.dll.
+// Or measures how long a client that uses RouteToLeader takes to recover from a frozen leader.
+//   routing [RUNS]
 // The suite starts this same program as its members.
 if (args is ["member", var name, var directory, .. var ports])
 {
@@ -18,6 +20,12 @@ if (args is ["member", var name, var directory, .. var ports])
 if (args is ["joined-members", var worker, var partitions, .. var voterPorts])
 {
     await PartitionWorker.RunAsync(worker, Number(partitions), voterPorts);
+    return;
+}
+
+if (args is ["routing", ..])
+{
+    await RoutingSuite.RunAsync(Number(args.ElementAtOrDefault(1) ?? "10"));
     return;
 }
 

@@ -3,8 +3,10 @@ using Failover.Benchmarks;
 
 // Measures member processes on loopback, with default settings. docs/reference/benchmarks.md describes the suites.
 //   [RUNS [NAME=PROGRAM...]]                         every kind of failover, startup and idle cost
+//   balance [KEYS]                                   the batches of a balance of a large group
 //   cli RUNS SECONDS NAME=CLI...                     idle voters and commands of builds of the CLI, alongside etcd
 //   coordinator [KILLS]                              replacing a killed coordinator
+//   gap RUNS CLI                                     replacing a crashed program of "failover run", alongside a failover
 //   idle [SECONDS [NAME=PROGRAM...]]                 CPU time, wake-ups and memory of idle members, alongside etcd
 //   joined [RUNS]                                    non-voting members
 //   leases [SECONDS [idle|busy]]                     needless failovers with short leases
@@ -39,6 +41,8 @@ if (OperatingSystem.IsWindows())
 await (args switch
 {
     ["scale", .. var counts] => ScaleSuite.RunAsync(counts),
+    ["balance", ..] => BalanceSuite.RunAsync(NumberAt(1, 49_000)),
+    ["gap", var runs, var cli] => GapSuite.RunAsync(Number(runs), Path.GetFullPath(cli)),
     ["tls", ..] => TlsSuite.RunAsync(NumberAt(1, 20)),
     ["joined", ..] => JoinedSuite.RunAsync(NumberAt(1, 20)),
     ["coordinator", ..] => CoordinatorSuite.RunAsync(NumberAt(1, 100)),

@@ -13,6 +13,8 @@ internal sealed class RoutedCluster : IAsyncDisposable
     public const string Election = "orders";
     public const string Token = "Bearer secret";
 
+    public static readonly TimeSpan HandoverGrace = TimeSpan.FromMinutes(1);
+
     private readonly Dictionary<string, LocalServer> _servers = [];
     private bool _isClientNext;
     private volatile string? _frozen;
@@ -74,7 +76,7 @@ internal sealed class RoutedCluster : IAsyncDisposable
     private void Configure(IFailoverBuilder failover)
     {
         failover.Services.AddHttpClient(Election, http => http.DefaultRequestHeaders.Add("Authorization", Token))
-            .RouteToLeader(Election, routing => routing.MaxWait = routing.HandoverGrace = TimeSpan.FromMinutes(1));
+            .RouteToLeader(Election, routing => routing.MaxWait = routing.HandoverGrace = HandoverGrace);
         if (!_isClientNext)
         {
             failover.AddElection(Election);

@@ -9,8 +9,8 @@ namespace Failover.Chaos.Faults;
 /// <summary>Starves members of CPU time.</summary>
 internal sealed class CpuNemesis : INemesis
 {
-    /// <summary>The safety margin, after which another member may act.</summary>
-    private static readonly TimeSpan TokenBound = TimeSpan.FromMilliseconds(200) * ChaosSettings.Pace;
+    /// <summary>A cancellation that waits for the blocked pool exceeds this. The report shows the longest actual delay.</summary>
+    private static readonly TimeSpan TokenBound = Arena.Lease;
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 

@@ -95,20 +95,9 @@ internal sealed class RunCluster : IAsyncDisposable
     public void Start(string member, params string[] options)
     {
         string[] settings = ["--Failover:Quarantine:AfterServiceFailure=00:00:00", "--Failover:WarmUp=false"];
-        var wrapper = _wrappers[member] = StartDotNet(
-            "Failover.Cli.dll", ["run", Election, "--member", member, .. settings, .. options, "--", .. _program], OnOutput);
+        var wrapper = _wrappers[member] = StartCli(["run", Election, "--member", member, .. settings, .. options, "--", .. _program]);
         wrapper.ErrorDataReceived += (_, error) => _log.Enqueue($"{member}: {error.Data}");
         wrapper.BeginErrorReadLine();
-    }
-
-    /// <summary>Starts the test program without a wrapper.</summary>
-    public Process StartProgram() => StartProcess(["env", "FAILOVER_TERM=0", "FAILOVER_MEMBER=none", .. _program], OnOutput);
-
-    /// <summary>Starts a .NET program. Signals are reset, because the tests may run in the background or under nohup.</summary>
-    public Process StartDotNet(string assembly, string[] arguments, Action<string> onLine)
-    {
-        string[] reset = OperatingSystem.IsLinux() ? ["env", "--default-signal"] : [];
-        return StartProcess([.. reset, .. ToolProcess.CommandOf(assembly), .. arguments], onLine);
     }
 
     public Task<ProgramRun> NextRunAsync() => _runs.Reader.ReadAsync().AsTask().WaitAsync(HangTimeout);
@@ -134,16 +123,6 @@ internal sealed class RunCluster : IAsyncDisposable
         using var probe = Process.Start("flock", ["-n", _folder.PathOf("lock"), "true"]);
         await probe.WaitForExitAsync();
         return probe.ExitCode == 0;
-    });
-
-    /// <summary>Waits until the processes have finished their warm-up, and use less than a fifth of a core together.</summary>
-    public Task WaitUntilQuietAsync() => WaitAsync(async () =>
-    {
-        var before = CpuSeconds();
-        await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System);
-        return CpuSeconds() - before < 0.4;
-
-        double CpuSeconds() => _processes.Where(process => !process.HasExited).Sum(process => process.TotalProcessorTime.TotalSeconds);
     });
 
     /// <summary>Waits until a wrapper has logged an event.</summary>
@@ -192,15 +171,17 @@ internal sealed class RunCluster : IAsyncDisposable
         }
     }
 
-    private Process StartProcess(string[] command, Action<string> onLine)
+    /// <summary>Resets the signals, because the tests may run in the background or under nohup.</summary>
+    private Process StartCli(string[] arguments)
     {
+        string[] reset = OperatingSystem.IsLinux() ? ["env", "--default-signal"] : [];
         var process = ToolProcess.Start(
-            command,
+            [.. reset, .. ToolProcess.CommandOf("Failover.Cli.dll"), .. arguments],
             _folder.FullName,
             ("Logging__Console__FormatterName", "simple"),
             ("Logging__Console__FormatterOptions__SingleLine", "true"));
         _processes.Add(process);
-        process.OutputDataReceived += (_, output) => onLine(output.Data ?? "");
+        process.OutputDataReceived += (_, output) => OnOutput(output.Data ?? "");
         process.BeginOutputReadLine();
         return process;
     }
@@ -209,7 +190,7 @@ internal sealed class RunCluster : IAsyncDisposable
     {
         if (line.Split(' ') is ["started", var term, var name, var guardian, var child, var grandchild])
         {
-            _runs.Writer.TryWrite(new(Number(term), name, Number(guardian), Number(child), Number(grandchild), Stopwatch.GetTimestamp()));
+            _runs.Writer.TryWrite(new(Number(term), name, Number(guardian), Number(child), Number(grandchild)));
         }
 
         static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);

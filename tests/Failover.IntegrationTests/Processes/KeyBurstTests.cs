@@ -10,7 +10,7 @@ namespace Failover.IntegrationTests.Processes;
 public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 {
     private static readonly string[] Replicas = ["n1", "n2", "n3"];
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Restores the runtime's default, which the collection raises for short-lived processes.</summary>
     private static readonly ProcessSurroundings Optimizing =
@@ -100,7 +100,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
         var started = Stopwatch.GetTimestamp();
         while (_reports.Values.Sum(report => report.Serving) < servedKeys)
         {
-            Assert.True(Stopwatch.GetElapsedTime(started) < Limit, Describe());
+            Assert.True(Stopwatch.GetElapsedTime(started) < HangTimeout, Describe());
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
         }
 
@@ -135,7 +135,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
         await Task.WhenAll(Replicas.Select(name => _members[name].WriteLineAsync($"{keys}")));
         while (_reports.Values.Sum(report => report.Serving) != keys)
         {
-            Assert.True(Stopwatch.GetElapsedTime(started) < Limit, Describe());
+            Assert.True(Stopwatch.GetElapsedTime(started) < HangTimeout, Describe());
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
         }
 

@@ -132,19 +132,17 @@ public sealed class FailoverTests
     [MoreFact]
     public async Task A_resigned_coordinator_lets_another_member_be_elected()
     {
-        const int Resignations = 6;
-        await using var cluster = await RaftTestCluster.StartAsync(3);
-        var others = 0;
-        for (var round = 0; round < Resignations; round++)
+        // The others campaign earlier by at least this timeout, which outlasts the pauses of a busy machine.
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(3) };
+        await cluster.StartAllAsync();
+        for (var round = 0; round < 3; round++)
         {
             var before = await cluster.CoordinatorAsync();
             await before.Log.ResignAsync(Token);
             await before.Observer.Changed.UntilAsync(() => before.Observer.LeadsIn is null, "ceased");
-            others += (await cluster.CoordinatorAsync()).Name != before.Name ? 1 : 0;
-        }
 
-        // A busy machine may prevent the others from winning once.
-        Assert.InRange(others, Resignations - 1, Resignations);
+            Assert.NotEqual(before.Name, (await cluster.CoordinatorAsync()).Name);
+        }
     }
 
     [Fact]
