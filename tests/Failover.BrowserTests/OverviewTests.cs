@@ -43,6 +43,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
             }
         }
 
+        Assert.NotEmpty(view.Requested);
         Assert.All(view.Requested, url => Assert.StartsWith(_cluster.Address("n1") + "/failover/", url, StringComparison.Ordinal));
         view.AssertClean();
     }

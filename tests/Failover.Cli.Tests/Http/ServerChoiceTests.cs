@@ -181,6 +181,7 @@ public sealed class ServerChoiceTests
         Assert.Equal(0, await tool.RunAsync("status"));
         Assert.Equal(1, await tool.RunAsync("elections", "dispatcher"));
 
+        Assert.NotEmpty(member.Received);
         Assert.All(member.Received, request => Assert.Equal("Bearer secret", request.Headers["Authorization"]));
         Assert.Empty(other.Received);
         Assert.Contains("redirects to", tool.Error.Text, StringComparison.Ordinal);

@@ -219,6 +219,7 @@ public sealed class MemberLimitTests
         coordinator.CommitAll();
 
         Assert.Equal($"{new string('x', 1_022)}…", coordinator.Log.State.SessionOf("b")!.Unfit);
+        Assert.Contains(coordinator.Log.State.Audit.Records, record => record.Reason?.Length > 1_000);
         Assert.All(coordinator.Log.State.Audit.Records, record => Assert.InRange(record.Reason?.Length ?? 0, 0, 1_024));
         coordinator.Renew("b", unfit: reason);
         Assert.Empty(coordinator.Proposed());

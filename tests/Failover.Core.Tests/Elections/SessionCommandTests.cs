@@ -63,7 +63,9 @@ public sealed class SessionCommandTests
         Assert.Null(builder.State.Elections["e"].Leader);
         Assert.Null(builder.State.Elections["f"].Leader);
         Assert.Equal(Id("b"), builder.State.Elections["g"].Leader);
-        Assert.All(builder.Events.OfType<ClusterEvent.Vacated>(), vacated => Assert.Equal(VacancyCause.CrashConfirmed, vacated.Cause));
+        Assert.Equal(
+            [VacancyCause.CrashConfirmed, VacancyCause.CrashConfirmed],
+            builder.Events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Cause));
     }
 
     [Fact]

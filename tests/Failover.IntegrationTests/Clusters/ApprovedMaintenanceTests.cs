@@ -156,7 +156,7 @@ public sealed class ApprovedMaintenanceTests
 
         AssertDone(await cluster.DrainAsync(actor));
 
-        Assert.All(plan.Moves, move => Assert.Equal(move.To, cluster.Operations.FindElection(move.Election)!.Leader?.Member));
+        AssertCarriedOut(cluster, plan);
         Assert.True(cluster.IsDrained);
     }
 
@@ -170,7 +170,7 @@ public sealed class ApprovedMaintenanceTests
 
         Assert.Equal(["alice", "bob"], (await cluster.BalanceAsync("bob")).ApprovedBy);
 
-        Assert.All(plan.Moves, move => Assert.Equal(move.To, cluster.Operations.FindElection(move.Election)!.Leader?.Member));
+        AssertCarriedOut(cluster, plan);
     }
 
     [MoreFact]
@@ -185,7 +185,7 @@ public sealed class ApprovedMaintenanceTests
 
         AssertDone(await cluster.DrainAsync("bob"));
 
-        Assert.All(plan.Moves, move => Assert.Equal(move.To, cluster.Operations.FindElection(move.Election)!.Leader?.Member));
+        AssertCarriedOut(cluster, plan);
     }
 
     [Fact]
@@ -271,6 +271,12 @@ public sealed class ApprovedMaintenanceTests
 
     private static void AssertDone(DrainResult result) =>
         Assert.True(result is { Outcome: OperatorOutcome.Done, Handovers.IsAwaitingApproval: false }, result.Message);
+
+    private static void AssertCarriedOut(MaintainedCluster cluster, BalanceReport plan)
+    {
+        Assert.NotEmpty(plan.Moves);
+        Assert.All(plan.Moves, move => Assert.Equal(move.To, cluster.Operations.FindElection(move.Election)!.Leader?.Member));
+    }
 
     /// <summary>Sends the last approval through a member that dies while some leaders are stopping, so that those stay vacant.</summary>
     private static async Task InterruptAsync(MaintainedCluster cluster, Func<string, Task> approve, int moved, int held)

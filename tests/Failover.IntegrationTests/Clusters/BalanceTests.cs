@@ -40,8 +40,13 @@ public sealed class BalanceTests
         await cluster.WaitUntilAsync(() => operations.Status.HasSession && Loads(operations).Values.Sum() == Elections.Length, () => "the member does not see all leaders");
         Assert.DoesNotContain(gone, Loads(operations).Keys);
 
-        var planned = await operations.BalanceAsync(By, dryRun: true, cancellationToken: Cancelled);
-        Assert.All(planned.Moves, move => Assert.Equal((gone, null), (move.To, move.Outcome)));
+        IReadOnlyList<BalanceMove> planned = [];
+        await Eventually.TrueAsync("a dry run plans a move", async () =>
+        {
+            planned = (await operations.BalanceAsync(By, dryRun: true, cancellationToken: Cancelled)).Moves;
+            return planned.Count > 0;
+        });
+        Assert.All(planned, move => Assert.Equal((gone, null), (move.To, move.Outcome)));
         Assert.DoesNotContain(gone, Loads(operations).Keys);
 
         // On a busy machine the coordinator may briefly miss a member and skip its share.

@@ -96,6 +96,7 @@ public sealed class ShortageTests : IAsyncDisposable
         }
 
         var periods = _members.SelectMany(member => member.Periods).OrderBy(period => period.Term).ToArray();
+        Assert.True(periods.Length >= 2, $"There was no change of leader to check.\n{Describe()}");
         foreach (var (earlier, later) in periods.Zip(periods.Skip(1)))
         {
             Assert.True(earlier.LastAt < later.StartedAt, $"{earlier} overlaps {later}\n{Describe()}");

@@ -176,8 +176,9 @@ internal sealed class StarvingCluster : IAsyncDisposable
         _leaderships.Values.Where(each => each.Election == leadership.Election && each.Term > leadership.Term).MinBy(each => each.Term);
 
     /// <summary>Asserts that the leaderships have never ended.</summary>
-    public void AssertStillHeld(IEnumerable<ReportedLeadership> leaderships)
+    public void AssertStillHeld(IReadOnlyCollection<ReportedLeadership> leaderships)
     {
+        Assert.NotEmpty(leaderships);
         var lost = leaderships.Where(each => !IsStillHeld(each)).ToArray();
         Assert.True(lost.Length == 0, $"Lost: {string.Join(", ", lost.Select(each => each.Election))}\n{Describe()}");
     }

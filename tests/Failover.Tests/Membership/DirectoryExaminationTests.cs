@@ -126,7 +126,9 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     public async Task Data_of_a_later_release_is_not_mistaken_for_corruption()
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
-        foreach (var file in Directory.GetFiles(Path.Combine(First, "snapshots")))
+        var snapshots = Directory.GetFiles(Path.Combine(First, "snapshots"));
+        Assert.NotEmpty(snapshots);
+        foreach (var file in snapshots)
         {
             Assert.True(SnapshotFormat.TryDecode(await File.ReadAllBytesAsync(file, Token), out var position, out var state));
             var later = Encoding.UTF8.GetString(state.Span).Replace("\"format\":1", "\"format\":99", StringComparison.Ordinal);

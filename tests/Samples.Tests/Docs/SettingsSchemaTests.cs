@@ -54,7 +54,9 @@ public sealed partial class SettingsSchemaTests
     [Fact]
     public void Samples_lead_editors_to_it()
     {
-        foreach (var file in Directory.EnumerateFiles(Path.Combine(Repository.Root, "samples"), "appsettings.json", SearchOption.AllDirectories))
+        var files = Directory.GetFiles(Path.Combine(Repository.Root, "samples"), "appsettings.json", SearchOption.AllDirectories);
+        Assert.NotEmpty(files);
+        foreach (var file in files)
         {
             var schema = JsonNode.Parse(File.ReadAllText(file))!["$schema"]!.GetValue<string>();
             Assert.Equal(SchemaFile, Path.GetFullPath(Path.Combine(Path.GetDirectoryName(file)!, schema)));

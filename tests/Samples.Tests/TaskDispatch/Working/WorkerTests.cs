@@ -48,7 +48,9 @@ public sealed class WorkerTests : IAsyncLifetime
         await EnqueueAsync(0, 20);
         await DoneAsync(20);
 
-        foreach (var row in await Store.ListAsync(0, 100, Cancel))
+        var rows = await Store.ListAsync(0, 100, Cancel);
+        Assert.Equal(20, rows.Count);
+        foreach (var row in rows)
         {
             Assert.Equal(Computation.Run($"payload {row.ClientKey}", 100, Cancel), row.Result);
         }
