@@ -61,10 +61,7 @@ public sealed class BulkTests(Chromium chromium)
         await view.GoAsync(fleet.Address);
         var page = new OperatorPage(view);
 
-        // This small cluster starts so quickly that the crash can precede the idle connections, and is then detected by the lease.
-        var isConfirmed = fleet.Operations.Status.Elections[0].Cause == VacancyCause.CrashConfirmed;
-        var cause = isConfirmed ? "app-01 crashed" : "app-01's lease expired";
-        await Expect(page.Vacancies.Locator("strong")).ToHaveTextAsync($"{cause}; 3 elections await approval (1 of 2 approvals, by alice)");
+        await Expect(page.Vacancies.Locator("strong")).ToHaveTextAsync("app-01 crashed; 3 elections await approval (1 of 2 approvals, by alice)");
         await page.Vacancies.Locator("button").ClickAsync();
         await Expect(page.Dialog.Locator("tbody tr").First).ToContainTextAsync("1 of 2 approvals, by alice");
         await view.Page.Keyboard.PressAsync("Escape");

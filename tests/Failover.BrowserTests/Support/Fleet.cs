@@ -20,6 +20,7 @@ internal sealed class Fleet : IAsyncDisposable
 
     private static readonly string[] Jobs = ["export", "indexer", "mailer", "scheduler"];
 
+    private readonly CrashWatch _crashes = new();
     private readonly int _applications;
     private readonly int _billing;
     private readonly int _elections;
@@ -80,7 +81,7 @@ internal sealed class Fleet : IAsyncDisposable
     /// <summary>Stops the leader of the billing elections, and waits until their requests no longer change.</summary>
     public async Task OpenRequestsAsync()
     {
-        await Members.CrashAsync(BillingLeader);
+        await _crashes.CrashAsync(Members, BillingLeader);
         await WaitUntilAsync(status => status.Elections.All(election => IsBilling(election)
             ? election.Request?.Evidence is { OldLeaderAddress: Reachability.Refuses } evidence
                 && evidence.Candidates.Count(candidate => candidate.Rank is not null) == Candidates - 1
@@ -108,6 +109,11 @@ internal sealed class Fleet : IAsyncDisposable
 
     private void AddElections(IFailoverBuilder failover)
     {
+        if (_starting < 0)
+        {
+            _crashes.AddTo(failover);
+        }
+
         if (Partitions > 0 && _starting is >= 0 and < Candidates)
         {
             failover.AddPartitionedLeaderService<IdleService>("catalog", Partitions);

@@ -3,7 +3,7 @@ using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Failover.IntegrationTests;
+namespace Failover.TestSupport;
 
 /// <summary>
 /// Crashes a member only after all others have an idle connection to it, so that they detect the crash without waiting for its lease.
