@@ -14,8 +14,16 @@ internal static partial class WindowsServiceErrors
         {
             // The default source, ".NET Runtime", needs no registration, for which a service account lacks the right.
             using var provider = new EventLogLoggerProvider();
-            LogFailure(provider.CreateLogger("Failover.Cli"), error);
+            Report(provider, error);
         }
+    }
+
+    /// <summary>Logs the error. A full event log throws, which must not replace the error or its exit code.</summary>
+    public static void Report(ILoggerProvider provider, string error)
+    {
+        using var factory = new LoggerFactory([provider]);
+        var logger = new GuardedLogger(factory, "Failover.Cli");
+        LogFailure(logger, error);
     }
 
     [LoggerMessage(2500, LogLevel.Critical, "failover serve cannot run: {Error}")]

@@ -59,6 +59,9 @@ internal static partial class ElectionLog
         "Election {Election}: {Handler} did not finish while the host stopped; {Waiting} events were dropped.")]
     public static partial void HandlerAbandoned(this ILogger logger, string election, string handler, int waiting);
 
+    [LoggerMessage(1103, LogLevel.Error, "A leadership handler could not be disposed of.")]
+    public static partial void HandlerDisposalFailed(this ILogger logger, Exception error);
+
     [LoggerMessage(1300, LogLevel.Warning,
         "This member is unhealthy: {Reason}. It releases its leaderships unless it recovers within {GraceSeconds:0.0} s.")]
     public static partial void BecameUnhealthy(this ILogger logger, string reason, double graceSeconds);

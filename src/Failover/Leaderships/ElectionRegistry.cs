@@ -214,7 +214,16 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _context.Changes.Flush();
         foreach (var scope in _handlerScopes)
         {
-            await scope.DisposeAsync().ConfigureAwait(false);
+            try
+            {
+                await scope.DisposeAsync().ConfigureAwait(false);
+            }
+#pragma warning disable CA1031 // A handler may throw anything, and the others must still be disposed of.
+            catch (Exception error)
+#pragma warning restore CA1031
+            {
+                _loggerFactory.CreateLogger(LogCategories.ElectionRegistry).HandlerDisposalFailed(LogText.Of(error));
+            }
         }
 
         _handlerScopes.Clear();

@@ -144,6 +144,18 @@ public sealed class ServiceScopeTests
         Assert.Contains("in election tenant~a in other elections (1): tenant~b.", Assert.Single(harness.Logs.Of(1451)), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_handler_that_throws_when_it_is_disposed_of_does_not_skip_the_others()
+    {
+        await using var harness = Harness.Create(failover => failover
+            .AddElection("a").AddLeadershipHandler<UndisposableHandler>("a")
+            .AddElection("b").AddLeadershipHandler<UndisposableHandler>("b"));
+
+        await harness.Registry.CompleteAsync(Token);
+
+        Assert.Equal(2, harness.Logs.Of(1103).Count(text => text.Contains("cannot flush", StringComparison.Ordinal)));
+    }
+
     private static Harness CreateHarness(Action<IServiceCollection>? configure = null) => Harness.Create(failover =>
     {
         failover.AddElectionGroup(Tenant).AddLeaderService<ScriptedService>(Tenant);
@@ -158,6 +170,11 @@ public sealed class ServiceScopeTests
     }
 
     private sealed record KeyCache(ElectionKey Key);
+
+    private sealed class UndisposableHandler : ILeadershipHandler, IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => ValueTask.FromException(new IOException("cannot flush"));
+    }
 
     /// <summary>Receives the scopes of all categories, as the console's provider does.</summary>
     private sealed class ScopeProvider : ILoggerProvider, ISupportExternalScope
