@@ -67,12 +67,16 @@ internal abstract class ClusterCommand : CliCommand
     protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
     {
         var result = await call.Client.ExecuteAsync(plan.Route, WithCommonFields(call, plan.Body), key, cancellationToken);
-        Print(call, result);
+        Print(call, await AmendAsync(call, result, cancellationToken));
         if (!call.IsJson && !result.IsDryRun)
         {
             await ReportOutcomeAsync(call, plan, cancellationToken);
         }
     }
+
+    /// <summary>Returns a result or a preview as it is to be printed.</summary>
+    protected virtual Task<OperatorResult> AmendAsync(Call call, OperatorResult result, CancellationToken cancellationToken) =>
+        Task.FromResult(result);
 
     protected virtual void Print(Call call, OperatorResult result) => ResultView.Print(call.Printer, result);
 
@@ -94,6 +98,7 @@ internal abstract class ClusterCommand : CliCommand
         {
             var preview = await call.Client.ExecuteAsync(
                 plan.Route, WithCommonFields(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+            preview = await AmendAsync(call, preview, cancellationToken);
             call.Printer.Note(ResultView.Verdict(isDryRun: true), ResultView.Sentence(preview.Message));
         }
     }

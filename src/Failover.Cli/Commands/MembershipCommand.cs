@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using Failover.Elections;
 
 namespace Failover.Cli.Commands;
 
 /// <summary>A command that changes the voters. It previews the new voter set before the prompt.</summary>
-internal abstract class MembershipCommand(string name, string description, params Example[] examples)
+internal abstract partial class MembershipCommand(string name, string description, params Example[] examples)
     : MemberCommand(name, description, ReasonRule.Required, confirms: true, examples)
 {
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
@@ -13,17 +14,17 @@ internal abstract class MembershipCommand(string name, string description, param
         return plan;
     }
 
-    /// <summary>The result states how many voters may fail if all are up, so a voter that is down is reported after it.</summary>
-    protected sealed override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
+    /// <summary>A result states how many voters may fail if all are up. If one is down, the current risk replaces that number.</summary>
+    protected sealed override async Task<OperatorResult> AmendAsync(Call call, OperatorResult result, CancellationToken cancellationToken)
     {
-        await base.SendAsync(call, plan, key, cancellationToken);
         if (!call.IsJson
-            && !call.Get(Change.DryRun)
             && await TryReadStatusAsync(call, cancellationToken) is { Voters: { } voters }
             && VoterText.Warning(voters) is { } warning)
         {
-            call.Printer.Line(Piece.Warning($"That failure tolerance applies only once all voters are up. {warning}"));
+            return result with { Message = $"{Tolerance().Replace(ResultView.Sentence(result.Message), "")} {warning}" };
         }
+
+        return result;
     }
 
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
@@ -56,4 +57,7 @@ internal abstract class MembershipCommand(string name, string description, param
             return null;
         }
     }
+
+    [GeneratedRegex(", and [0-9]+ of [0-9]+ may fail", RegexOptions.CultureInvariant)]
+    private static partial Regex Tolerance();
 }

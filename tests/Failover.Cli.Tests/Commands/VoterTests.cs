@@ -10,7 +10,7 @@ public sealed class VoterTests
     [InlineData("n", 1, 1)]
     public async Task The_resulting_voters_precede_the_prompt(string answer, int code, int acts)
     {
-        await using var member = await FakeMember.StartAsync();
+        await using var member = await FakeMember.StartAsync(CreateCluster(isVoterDown: false));
         member.Always("POST members/n4/add", context => Reply.Done($"would be done: {Outlook}")(context));
         var tool = new Tool(member) { Answer = answer };
 
@@ -60,20 +60,18 @@ public sealed class VoterTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_change_reports_a_voter_that_is_still_down(bool isDown)
+    [InlineData(true, ". Voter n1 is down. No more voters may fail: the next failure stops the cluster.")]
+    [InlineData(false, ", and 1 of 3 may fail.")]
+    public async Task A_change_and_its_preview_state_how_many_voters_may_fail_now(bool isDown, string risk)
     {
-        var cluster = new FakeCluster();
-        cluster.Members = isDown ? cluster.Members : [cluster.Members[1] with { Name = "n1" }, .. cluster.Members.Skip(1)];
-        await using var member = await FakeMember.StartAsync(cluster);
+        await using var member = await FakeMember.StartAsync(CreateCluster(isDown));
         member.Always("POST members/n1/replace", Reply.Done("now n1, n2, n3 vote, and 1 of 3 may fail"));
-        var tool = new Tool(member);
+        var tool = new Tool(member) { Answer = "y" };
 
-        Assert.Equal(0, await tool.RunAsync("members", "replace", "n1", "n1", "--reason", "new disk", "--yes"));
+        Assert.Equal(0, await tool.RunAsync("members", "replace", "n1", "n1", "--reason", "new disk"));
 
-        const string Warning = "only once all voters are up. Voter n1 is down. No more voters may fail";
-        Assert.Equal(isDown, tool.Out.Text.Contains(Warning, StringComparison.Ordinal));
+        Assert.Contains($"Would be done: now the voters are n1, n2, n3{risk}\n", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Equal($"Done: now the voters are n1, n2, n3{risk}\n", tool.Out.Text);
     }
 
     [Fact]
@@ -94,5 +92,12 @@ public sealed class VoterTests
         var lines = tool.Out.Text.Split('\n');
         Assert.EndsWith("non-voting, can become a voter; not a candidate", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
         Assert.EndsWith("non-voting; not a candidate", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+    }
+
+    private static FakeCluster CreateCluster(bool isVoterDown)
+    {
+        var cluster = new FakeCluster();
+        cluster.Members = isVoterDown ? cluster.Members : [cluster.Members[1] with { Name = "n1" }, .. cluster.Members.Skip(1)];
+        return cluster;
     }
 }
