@@ -51,6 +51,48 @@ public sealed class ElectionGroupTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task A_group_shows_a_missing_candidate_and_how_many_elections_are_vacant()
+    {
+        const string Replica = "web-1-0a1b2c3d";
+        chromium.Require();
+        await using var members = new TestCluster(
+            1,
+            failover => failover.AddElectionGroup("tenant", tenant => tenant.Promotion.Policy = PromotionPolicy.OperatorApprovedName),
+            TolerantTimings.Apply);
+        await members.StartAsync();
+        await members.JoinAsync(Replica);
+        await members[Replica].Groups.JoinAsync("tenant", "acme", Token);
+        await members["n1"].Groups.JoinAsync("tenant", "globex", Token);
+        await members.WaitForKeyAsync("tenant", "acme");
+        await members.WaitForKeyAsync("tenant", "globex");
+        await using var app = Fleet.Serve(members["n1"]);
+        await app.StartAsync(Token);
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(app.Urls.Single());
+        var page = new OperatorPage(view);
+        var badge = view.Page.Locator("tbody.set .state-badge");
+
+        await members.StopAsync(Replica);
+        await Expect(badge).ToHaveTextAsync("1 vacant");
+        await Expect(page.Total("members")).ToHaveTextAsync("Members up 1 Coordinator: n1");
+        await view.ScreenshotAsync("group-vacant");
+
+        await members.JoinAsync("web2");
+        await members["web2"].Groups.JoinAsync("tenant", "acme", Token);
+        await Expect(badge).ToHaveTextAsync("Awaiting approval");
+
+        await members.StopAsync("web2");
+        await Expect(badge).ToHaveTextAsync("No candidate");
+        await Expect(page.Total("requests")).ToContainTextAsync("1 without a candidate");
+        await view.Page.Locator("tbody.set .disclosure").ClickAsync();
+        await Expect(page.Row("tenant~acme").Locator(".summary .state-badge")).ToHaveTextAsync("No candidate");
+        await Expect(page.Row("tenant~acme").Locator(".summary .action")).ToHaveTextAsync("Explain");
+        await Expect(view.Page.Locator("button[data-name='awaiting-approval']")).ToHaveTextAsync("Awaiting a candidate 1");
+        await view.ScreenshotAsync("group-no-candidate");
+        view.AssertNoFault();
+    }
+
+    [Fact]
     public async Task Keys_are_shown_as_text_and_found_by_the_search()
     {
         chromium.Require();

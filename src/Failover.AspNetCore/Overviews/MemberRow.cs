@@ -23,8 +23,8 @@ internal sealed record MemberRow
         var led = status.Elections.Where(_ => status.Outage is null)
             .ToLookup(election => election.Leader?.Member, election => election.Name);
         var candidates = status.Elections.SelectMany(election => election.Candidates).Select(candidate => candidate.Member).ToHashSet();
-        var members = status.Members.Where(member => !GeneratedName.IsGoneForGood(member))
-            .Concat(Departed(status))
+        var members = status.Members.Concat(Departed(status))
+            .Where(member => !GeneratedName.IsGoneForGood(member))
             .OrderBy(member => member.IsJoined)
             .ThenBy(member => member.Name, StringComparer.Ordinal);
         return
@@ -60,7 +60,7 @@ internal sealed record MemberRow
         return !status.UnreachableVoters.Contains(member.Name);
     }
 
-    /// <summary>The cluster forgets a non-voting member when its session ends. It is shown as down while a vacancy names it.</summary>
+    /// <summary>The cluster forgets a non-voting member when its session ends, but a vacancy still names it.</summary>
     private static IEnumerable<MemberStatus> Departed(ClusterStatus status) => status.Elections
         .Where(election => election.Leader is null)
         .Select(VacancySummary.LastLeader)

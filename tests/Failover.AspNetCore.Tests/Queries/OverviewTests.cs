@@ -98,6 +98,18 @@ public sealed class OverviewTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_last_leader_with_a_generated_name_is_not_shown_as_down()
+    {
+        var history = Requested.History[0] with { Leader = new("web-1-0a1b2c3d", 1) };
+        Show(Led, Requested with { Cause = VacancyCause.CrashConfirmed, History = [history] });
+
+        var overview = await ReadAsync("overview");
+
+        Assert.Equal("web-1-0a1b2c3d", overview.GetProperty("vacancies")[0].GetProperty("member").GetString());
+        Assert.DoesNotContain("web-1-0a1b2c3d", overview.GetProperty("members").GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_set_has_a_policy_unless_its_elections_differ()
     {
         var stricter = Led.Policy with { Approvals = Led.Policy.Approvals + 1 };

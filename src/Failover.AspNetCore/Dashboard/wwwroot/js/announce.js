@@ -25,7 +25,7 @@ function describe(old, { name, leader, term, vacancy, request }) {
   const isNewRequest = request && (old.request?.number !== request.number || old.request.revision !== request.revision);
   return [
     old.leader ? `${displayName(name)} has no leader: ${vacancy}.` : '',
-    isNewRequest ? `Promotion request ${request.number} for ${displayName(name)}, revision ${request.revision}, awaits approval.` : '',
+    isNewRequest ? `Promotion request ${request.number} for ${displayName(name)}, revision ${request.revision}, awaits ${request.candidate ? 'approval' : 'a candidate'}.` : '',
   ].join(' ').trim();
 }
 

@@ -20,6 +20,7 @@ const CONDITIONS = {
   HandingOver: ['calm', 'Handing over'],
   Led: ['good', 'Led'],
 };
+const NO_CANDIDATE = ['bad', 'No candidate'];
 
 const isSelectable = row => Boolean(row) && mayOperate(row.name);
 
@@ -48,7 +49,7 @@ function electionRows(row, status, { isOpen, selection, times }, canSelect) {
     h('tr', { class: 'summary', 'data-do': 'toggle', 'data-name': row.name },
       cell('select', canSelect && isSelectable(row) ? checkbox('select', row.name, selection.has(row.name), `Select ${displayName(row.name)}`) : null),
       nameCell(displayName(row.name), Boolean(details)),
-      cell('state', stateBadge(row.condition)),
+      cell('state', stateBadge(stateOf(row))),
       cell('leader', leaderOf(row, status.outage)),
       cell('term', figure(row.term)),
       cell('duration', status.outage ? '–' : h('time', { datetime: row.since, title: `Since ${timeOf(row.since)}` }, lasting(row.since))),
@@ -72,9 +73,12 @@ function actionOf(row) {
   if (!request) {
     return row.isPaused ? commandButton(row.name, 'resume', 'Resume') : nextStepButton(row);
   }
+  if (!request.candidate) {
+    return nextStepButton({ name: row.name, nextStep: 'explain' });
+  }
   return [
     request.approvalsNeeded > 1 ? h('span', { class: 'aside' }, `${request.approvals} of ${request.approvalsNeeded} `) : null,
-    commandButton(row.name, 'approve', request.candidate ? `Approve ${request.candidate}` : 'Approve', { kind: 'good' }),
+    commandButton(row.name, 'approve', `Approve ${request.candidate}`, { kind: 'good' }),
   ];
 }
 
@@ -87,7 +91,7 @@ function setRows(set, { outage }) {
     h('tr', { class: 'summary', 'data-do': 'expand', 'data-name': set.name },
       cell('select'),
       nameCell(set.name, set.isExpanded, h('span', { class: 'aside' }, count(elections, isGroup ? 'election' : 'partition'))),
-      cell('state', stateBadge(set.condition)),
+      cell('state', stateBadge(stateOfSet(set))),
       h('td', { class: 'leader', colspan: 3, title: leaders.join(', ') },
         h('strong', null, `${figure(led)} of ${figure(elections)} led`),
         leaders.length > 0 ? ['; ', bdi(leaders.slice(0, MAX_LEADERS).join(', ')), more] : null),
@@ -107,14 +111,32 @@ const hidden = text => h('span', { class: 'hidden-text' }, text);
 const nameCell = (name, isOpen, aside) => h('th', { scope: 'row', class: 'name' },
   h('button', { type: 'button', class: 'disclosure', 'aria-expanded': String(isOpen) }, bdi(name)), aside ? [' ', aside] : null);
 
-const stateBadge = condition => h('span', { class: `state-badge ${CONDITIONS[condition][0]}` }, CONDITIONS[condition][1]);
+const stateBadge = ([kind, text]) => h('span', { class: `state-badge ${kind}` }, text);
+
+const stateOf = ({ condition, request }) => (request && !request.candidate ? NO_CANDIDATE : CONDITIONS[condition]);
+
+function stateOfSet({ condition, totals }) {
+  if (hasOnlyRequestsWithoutCandidate(totals)) {
+    return NO_CANDIDATE;
+  }
+  return condition === 'Vacant' && totals.led > 0 ? ['bad', `${figure(totals.elections - totals.led)} vacant`] : CONDITIONS[condition];
+}
+
+const hasOnlyRequestsWithoutCandidate = ({ requests, requestsWithoutCandidate }) => requests > 0 && requestsWithoutCandidate === requests;
+
+function labelOfRequests(totals) {
+  if (hasOnlyRequestsWithoutCandidate(totals)) {
+    return 'Awaiting a candidate';
+  }
+  return totals.requestsWithoutCandidate > 0 ? 'Awaiting a candidate or approval' : 'Awaiting approval';
+}
 
 const checkbox = (action, name, isOn, label) =>
   h('label', { class: 'check' }, h('input', { type: 'checkbox', checked: isOn, 'data-do': action, 'data-name': name, 'aria-label': label }));
 
 /** The buttons that filter by state, with their counts. */
-export const stateFilters = ({ elections, led, requests, paused, handovers }, chosen) =>
-  [['', 'All', elections], ['vacant', 'Vacant', elections - led], ['awaiting-approval', 'Awaiting approval', requests], ['paused', 'Paused', paused], ['handover', 'Handover', handovers], ['led', 'Led', led]]
+export const stateFilters = ({ elections, led, requests, requestsWithoutCandidate, paused, handovers }, chosen) =>
+  [['', 'All', elections], ['vacant', 'Vacant', elections - led], ['awaiting-approval', labelOfRequests({ requests, requestsWithoutCandidate }), requests], ['paused', 'Paused', paused], ['handover', 'Handover', handovers], ['led', 'Led', led]]
     .map(([state, label, number]) => h('button', { type: 'button', 'aria-pressed': String(state === chosen), 'data-do': 'state', 'data-name': state },
       `${label} `, h('span', { class: 'figures' }, figure(number))));
 

@@ -31,9 +31,10 @@ function electionsTile({ totals: { elections, led, paused }, registrationWarning
     paused > 0 ? `${note}, ${figure(paused)} paused` : note, meter(led, elections));
 }
 
-function requestsTile({ totals: { requests, vacantSince }, outage, pendingPlanCount }) {
-  const note = outage ? 'Requires a majority' : requests > 0 ? `Longest vacancy ${lasting(vacantSince)}`
-    : pendingPlanCount > 0 ? 'A drain or balance awaits approval' : 'Nothing to approve';
+function requestsTile({ totals: { requests, requestsWithoutCandidate, vacantSince }, outage, pendingPlanCount }) {
+  const note = outage ? 'Requires a majority' : requestsWithoutCandidate > 0 ? `${figure(requestsWithoutCandidate)} without a candidate`
+    : requests > 0 ? `Longest vacancy ${lasting(vacantSince)}`
+      : pendingPlanCount > 0 ? 'A drain or balance awaits approval' : 'Nothing to approve';
   return tile('requests', 'Requests waiting', requests > 0 || pendingPlanCount > 0 ? 'warn' : 'plain', outage ? '–' : figure(requests), note);
 }
 
