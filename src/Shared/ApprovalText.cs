@@ -5,6 +5,9 @@ namespace Failover.Shared;
 /// <summary>Describes the progress of approvals, in the same words for the CLI and the dashboard.</summary>
 internal static class ApprovalText
 {
+    /// <summary>What must precede the approval of a request that proposes no candidate.</summary>
+    public const string CandidateStep = "start a replica or make one eligible";
+
     /// <summary>The most variants that a summary of several requests names.</summary>
     private const int MaxVariants = 2;
 
@@ -41,6 +44,27 @@ internal static class ApprovalText
         var named = variants.Take(MaxVariants).Select(variant => $"{Figure(variant.Value)} with {variant.Key}");
         return $" ({string.Join("; ", named)}{(variants.Length > MaxVariants ? "; …" : "")})";
     }
+
+    /// <summary>The proposed member's latest term if its leader service failed in it, or null. It is proposed after a quarantine.</summary>
+    public static long? FailedTermOf(PromotionRequest request)
+    {
+        var end = request.Evidence.Cause;
+        foreach (var term in request.Evidence.RecentPromotions.Reverse())
+        {
+            if (term.Leader.Member == request.Candidate?.Member)
+            {
+                return end == VacancyCause.ServiceFailed ? term.Term : null;
+            }
+
+            end = term.Cause;
+        }
+
+        return null;
+    }
+
+    /// <summary>States <see cref="FailedTermOf"/> in parentheses, after a space. Empty if there is no such term.</summary>
+    public static string FailureSuffix(PromotionRequest request) =>
+        FailedTermOf(request) is { } term ? $" (its leader service failed in term {term})" : "";
 
     /// <summary>The approvals that revisions have voided, except those of operators who have approved again.</summary>
     public static IEnumerable<LapsedApproval> VoidedOf(PromotionRequest request) =>

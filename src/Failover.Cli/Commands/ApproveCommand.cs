@@ -68,7 +68,8 @@ internal sealed class ApproveCommand : DecisionCommand
             Request = request.Number,
             Next =
             [
-                "Choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
+                $"First {ApprovalText.CandidateStep}, then approve again.",
+                "Or choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
                 $"See why: failover explain {call.Printer.ArgumentsOf(request.Election)}",
             ],
         };

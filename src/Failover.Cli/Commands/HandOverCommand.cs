@@ -30,7 +30,7 @@ internal sealed class HandOverCommand : ElectionCommand
         CandidateOf(call) is { } target ? $"vacant, or already led by {target}" : "vacant")
     {
         Consequence = "Balancing skips the new leaders, because an operator chose them. " +
-            "To move them too: failover balance --include-chosen",
+            "To move them too (add --approve if they require approval): failover balance --include-chosen",
     };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>

@@ -109,7 +109,7 @@ internal static class ImpactReport
     private static (string Effect, Tone Tone, string? Fix) ProspectOf(ElectionStatus election, bool isDrain) => election switch
     {
         { Pause: not null } when isDrain => (", which is paused. It keeps its leader until it is resumed", Tone.Warning, "resume"),
-        { Pause: not null } => (", which is paused. It will have no leader until it is resumed", Tone.Bad, "resume"),
+        { Pause: not null } => (", which is paused. It will have no leader until it is resumed", Tone.Bad, null),
         _ when election.Candidates.All(candidate => candidate.Member == election.Leader!.Member || candidate.Excluded is not null) =>
             (". It will have no leader until another candidate is eligible", Tone.Bad, "explain"),
         { Policy.Name: PromotionPolicy.AutomaticName } => ("; a successor is promoted immediately", Tone.Plain, null),
@@ -175,7 +175,12 @@ internal static class ImpactReport
                 ? Piece.Good($"{leader.Member} leads {shown} in term {Words.Number(now.Term)}.")
                 : Piece.Warning($"{leader.Member} has not released {shown} yet. To check again: failover elections {name}"));
         }
-        else if (now.Request is { } request)
+        else if (now.Pause is not null)
+        {
+            printer.Line(Piece.Warning($"{shown} has no leader, and is paused."));
+            printer.Line("  To start it again: ", Piece.Command($"failover resume {name}"));
+        }
+        else if (now.Request is { Candidate: not null } request)
         {
             printer.Line(Piece.Bad($"{shown} has no leader: request {Words.Number(request.Number)} awaits approval."));
             printer.Line("  Review and decide: ", Piece.Command($"failover approve {name}"));

@@ -9,7 +9,8 @@ internal static class ElectionView
         List<string> notes = [];
         if (election.Request is { } request)
         {
-            notes.Add($"request {Words.Number(request.Number)} awaits approval{ApprovalText.ProgressSuffix([request])}");
+            var awaited = request.Candidate is null ? "a candidate and then approval" : "approval";
+            notes.Add($"request {Words.Number(request.Number)} awaits {awaited}{ApprovalText.ProgressSuffix([request])}");
         }
 
         if (election.HandOver is { } handOver)

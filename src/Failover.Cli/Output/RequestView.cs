@@ -15,7 +15,7 @@ internal static class RequestView
                 Piece.Strong(Words.Number(request.Number)),
                 Words.Number(request.Revision),
                 ElectionNames.Display(request.Election),
-                request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
+                Candidate(request),
                 Approvals(request),
                 Words.Ago(request.OpenedAt, clock),
                 request.IsEscalated ? Piece.Bad($"{DisplayText.Of(request.Why)} (escalated)") : DisplayText.Of(request.Why));
@@ -24,6 +24,11 @@ internal static class RequestView
         printer.Grid(grid);
         PrintVoided(printer, requests);
         printer.Line();
+        if (requests.Any(request => request.Candidate is null))
+        {
+            printer.Line(Piece.Warning($"If no candidate is eligible, first {ApprovalText.CandidateStep}."));
+        }
+
         printer.Line("Review and decide: ", Piece.Command($"failover approve {printer.ArgumentsOf(requests[0].Election)}"));
         if (requests.Count > 1)
         {
@@ -76,10 +81,20 @@ internal static class RequestView
 
     private static Piece[] Essentials(PromotionRequest request) =>
     [
-        request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
+        Candidate(request),
         request.IsEscalated ? Piece.Bad($"{Approvals(request)} (escalated)") : Approvals(request),
         PreviousLeader(request.Evidence),
     ];
+
+    private static Piece Candidate(PromotionRequest request)
+    {
+        if (request.Candidate is not { } candidate)
+        {
+            return Piece.Bad("none eligible");
+        }
+
+        return ApprovalText.FailedTermOf(request) is null ? candidate.ToString() : Piece.Warning($"{candidate} (failed before)");
+    }
 
     private static string Proposal(PromotionRequest request)
     {

@@ -47,24 +47,18 @@ internal static class VacancyView
     public static void Print(Printer printer, ElectionStatus election, TimeProvider clock)
     {
         var vacancy = Piece.Bad(ElectionView.Vacancy(election, clock));
-        if (election.Request is { } request)
+        if (election.Request is { Candidate: { } candidate } request)
         {
             printer.Line(
                 vacancy,
                 Piece.Warning(
                     $"; awaiting approval: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
-                    $"candidate {request.Candidate?.Member ?? "none"}{ApprovalText.ProgressSuffix([request])}."));
+                    $"candidate {candidate.Member}{ApprovalText.ProgressSuffix([request])}."));
 
-            if (election is { Cause: VacancyCause.ServiceFailed, WhyVacant: { } why })
+            var hasFailed = election.Cause == VacancyCause.ServiceFailed || ApprovalText.FailedTermOf(request) is not null;
+            if (hasFailed && election.WhyVacant is { } why)
             {
                 printer.Line("  Cause: ", Piece.Warning($"{why}."));
-            }
-
-            // A deleted key keeps its request, but has no candidate to approve.
-            if (election is { Group: not null, Request.Candidate: null, NextStep: { } step })
-            {
-                printer.Line("  Next step: ", Piece.Command(CommandOf(printer, election.Name, step)));
-                return;
             }
 
             var purpose = election.ServiceKeepsFailing ? "After you have fixed the error" : "Review and decide";

@@ -42,7 +42,7 @@ internal sealed class CoordinatorTerm
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Explainer = new ElectionExplainer(context, index, Candidates, Releases, Vacancies, Evidence, KeySources);
+        Explainer = new ElectionExplainer(context, index, Timers, Candidates, Releases, Vacancies, Evidence, KeySources);
     }
 
     public TermContext Context { get; }

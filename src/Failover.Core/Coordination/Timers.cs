@@ -51,6 +51,17 @@ internal sealed class Timers(TermContext context)
     public TimeSpan DurationOf(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) ? timer.End - timer.Since : default;
 
+    /// <summary>The time until a timer elapses, which is zero afterwards, or null if it does not exist.</summary>
+    public TimeSpan? RemainingOf(TimerKey key)
+    {
+        if (!_byElection.TryGetValue(key.Election, out var timers) || !timers.TryGetValue(key, out var timer))
+        {
+            return null;
+        }
+
+        return timer.End > context.Now ? timer.End - context.Now : TimeSpan.Zero;
+    }
+
     /// <summary>Whether the timer exists and has not elapsed.</summary>
     public bool IsRunning(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) && context.Now < timer.End;

@@ -70,15 +70,28 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         if (GroupRules.HasNoRunningCandidate(state, election) && NeedsRemoval(election))
         {
             var kept = GroupRules.AwaitsOperator(election) ? ", and it is kept until an operator approves a leader or removes it" : "";
+            var needsApproval = election.Request is not null || election.Policy.Name == PromotionPolicy.OperatorApprovedName;
+            var restart = needsApproval ? "; if its key is still in use, start a replica, then approve" : "";
             return new Obstacle(
-                $"no running member has joined it{List(state, election, election.Candidates.Keys)}{kept}",
+                $"no running member has joined it{List(state, election, election.Candidates.Keys)}{kept}{restart}",
                 $"{RemovalRules.Verb} {election.Name} --reason TEXT");
+        }
+
+        if (election.Request is { Candidate: null } blocked)
+        {
+            var excluded = election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is not null);
+            return new Obstacle(
+                $"no candidate is eligible{List(state, election, excluded)}, so request {blocked.Number} cannot be approved yet; "
+                    + $"{ApprovalText.CandidateStep}, then approve",
+                explain);
         }
 
         if (election.Request is { } request)
         {
             var step = HasServiceFailedRepeatedly(election) ? explain : $"approve {election.Name}";
-            return new Obstacle($"request {request.Number} is awaiting approval", step);
+            var failure = ApprovalText.FailureSuffix(request);
+            var proposal = failure.Length == 0 ? "" : $", and proposes {request.Candidate?.Member}{failure}";
+            return new Obstacle($"request {request.Number} is awaiting approval{proposal}", step);
         }
 
         if (election.Pause is { } pause)

@@ -35,10 +35,11 @@ internal static class IgnoredSettings
         if (election.AutoBalance == true && !Balancer.AllowsBalancing(promotion.ToPolicy()))
         {
             var limit = promotion.Policy == PromotionPolicy.WithinLimitsName ? " with MostPromotions" : "";
+            var approve = promotion.Policy == PromotionPolicy.OperatorApprovedName ? " --approve" : "";
             yield return new Ignored(
                 nameof(election.AutoBalance),
                 "the policy of",
-                $"is {promotion.Policy}{limit}, under which only 'failover balance' spreads the leaderships",
+                $"is {promotion.Policy}{limit}, under which only 'failover balance{approve}' spreads the leaderships",
                 $"Promotion:Policy to {PromotionPolicy.AutomaticName}");
         }
 

@@ -99,6 +99,42 @@ public sealed class ReleaseTests
     }
 
     [Fact]
+    public async Task Resigning_a_paused_election_advises_resuming_only_afterwards()
+    {
+        var pause = new Pause(new OperatorNote("bob", "migration", "k"), null);
+        var cluster = new FakeCluster();
+        cluster.Election = cluster.Election with { Pause = pause };
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("POST elections/dispatcher/resign", context =>
+        {
+            cluster.Election = FakeCluster.Vacant() with { Request = null, Pause = pause };
+            return Reply.Done()(context);
+        });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("resign", "dispatcher", "--reason", "migration", "--yes"));
+
+        Assert.DoesNotContain("failover resume", tool.Error.Text, StringComparison.Ordinal);
+        Assert.EndsWith("To start it again: failover resume dispatcher\n", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(PromotionPolicy.OperatorApprovedName, true)]
+    [InlineData(PromotionPolicy.AutomaticName, false)]
+    public async Task Undrain_advises_an_approved_balance_if_elections_require_approval(string policy, bool isAdvised)
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = cluster.Election with { Policy = new PromotionPolicy { Name = policy } };
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("POST members/n1/undrain", Reply.Done());
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("undrain", "n1"));
+
+        Assert.Equal(isAdvised, tool.Out.Text.Contains("failover balance --approve", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task An_operator_without_view_access_can_drain()
     {
         await using var member = await FakeMember.StartAsync();

@@ -32,6 +32,37 @@ public sealed class VacancyTests
             StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("status", "request 7 awaits a candidate and then approval")]
+    [InlineData("elections dispatcher", "no candidate is eligible.\n  Next step: failover explain dispatcher")]
+    [InlineData("requests", "first start a replica or make one eligible")]
+    [InlineData("approve dispatcher --yes", "First start a replica or make one eligible, then approve again")]
+    public async Task A_request_without_a_candidate_is_not_shown_as_awaiting_approval(string line, string expected)
+    {
+        var election = FakeCluster.Vacant(candidate: null) with { WhyVacant = "no candidate is eligible", NextStep = "explain dispatcher" };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        await tool.RunAsync(line.Split(' '));
+
+        Assert.Contains(expected, tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotMatch("await(s|ing) approval", tool.Out.Text);
+    }
+
+    [Fact]
+    public async Task The_list_of_requests_marks_a_candidate_whose_service_failed()
+    {
+        var request = FakeCluster.Request(2, 7, "n1");
+        request = request with { Evidence = request.Evidence with { Cause = VacancyCause.ServiceFailed } };
+        var election = FakeCluster.Vacant() with { Request = request };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("requests"));
+
+        Assert.Contains("n1#3 (failed before)", tool.Out.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_unknown_detection_time_is_not_counted_as_zero()
     {

@@ -293,6 +293,32 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    public void Explain_reports_when_a_quarantine_ends()
+    {
+        var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.Resigned, null, 10_000));
+        coordinator.CommitAll();
+        Assert.Contains("The quarantine of a ends in 10 s.", Explain(coordinator, "e")!.Details);
+
+        coordinator.Until(3_000);
+        Assert.Contains("The quarantine of a ends in 7 s.", Explain(coordinator, "e")!.Details);
+    }
+
+    [Fact]
+    public void Explain_reports_that_a_request_without_a_candidate_cannot_be_approved()
+    {
+        var coordinator = Crashed(Approved());
+        coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("ann", "1")));
+        coordinator.Execute(new OperatorCommand.DrainMember("c", Operator("ann", "2")));
+        coordinator.Until(3_000);
+
+        Assert.EndsWith(
+            "no candidate is eligible, so request 1 cannot be approved yet; start a replica or make one eligible, then approve.",
+            Explain(coordinator, "e")!.Summary,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Explain_waits_until_the_coordinator_has_applied_the_index_of_the_caller()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));

@@ -12,6 +12,37 @@ public sealed class VacancyReportTests
     [Fact]
     public void An_open_request_is_reported() => AssertReport(WithOpenRequest(Approved()), "request 1 is awaiting approval", "approve e");
 
+    [Theory]
+    [InlineData("e", "so request 1 cannot be approved yet; start a replica or make one eligible, then approve", "explain e")]
+    [InlineData("tenant~a", "if its key is still in use, start a replica, then approve", "remove-election tenant~a --reason TEXT")]
+    public void A_request_without_a_candidate_names_both_steps(string name, string why, string nextStep)
+    {
+        var log = WithOpenRequest(Approved());
+        var election = log.Election with { Name = name, Request = log.Request with { Candidate = null } };
+
+        var report = VacancyReport.Of(log.State, name == "e" ? election : election with { Candidates = election.Candidates.Clear() })!;
+
+        Assert.EndsWith(why, report.Why, StringComparison.Ordinal);
+        Assert.Equal(nextStep, report.NextStep);
+    }
+
+    [Theory]
+    [InlineData("a", VacancyCause.ServiceFailed, VacancyCause.CrashConfirmed, ", and proposes a (its leader service failed in term 1)")]
+    [InlineData("b", VacancyCause.CrashConfirmed, VacancyCause.ServiceFailed, ", and proposes b (its leader service failed in term 2)")]
+    [InlineData("a", VacancyCause.CrashConfirmed, VacancyCause.ServiceFailed, "")]
+    [InlineData("c", VacancyCause.ServiceFailed, VacancyCause.ServiceFailed, "")]
+    public void A_proposed_member_whose_service_failed_is_marked(string proposed, VacancyCause endOfA, VacancyCause endOfB, string note)
+    {
+        var log = WithOpenRequest(Approved());
+        TermRecord[] terms = [new(1, Id("a"), VacancyCause.FirstElection, default), new(2, Id("b"), endOfA, default)];
+        var evidence = log.Request.Evidence with { Cause = endOfB, RecentPromotions = terms };
+        var request = log.Request with { Candidate = Id(proposed), Evidence = evidence };
+
+        var report = VacancyReport.Of(log.State, log.Election with { Request = request })!;
+
+        Assert.EndsWith($"request 1 is awaiting approval{note}", report.Why, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_pause_is_reported() =>
         AssertReport(Vacant(Approved()).Apply(new Command.SetPause("e", By("p"), null)), "it is paused by ann (maintenance)", "resume e");

@@ -109,7 +109,8 @@ public sealed class MissingSettingsTests
         var advice = Advice("Development", [.. promotion, ("Elections:orders:AutoBalance", "true")]);
 
         Assert.Equal(isLogged ? 1 : 0, advice.Count);
-        Assert.All(advice, text => Assert.Matches($"^Failover:Elections:orders:AutoBalance has no effect.* {policy}.*balance'", text));
+        var command = policy == "operator-approved" ? "balance --approve" : "balance";
+        Assert.All(advice, text => Assert.Matches($"^Failover:Elections:orders:AutoBalance has no effect.* {policy}.*{command}'", text));
         Assert.Empty(Advice("Development", promotion));
     }
 

@@ -12,6 +12,7 @@ namespace Failover.Coordination.Operators;
 internal sealed class ElectionExplainer(
     TermContext context,
     ElectionIndex index,
+    Timers timers,
     CandidateTracker candidates,
     LeadershipReleases releases,
     VacancyFilling vacancies,
@@ -85,9 +86,14 @@ internal sealed class ElectionExplainer(
                 + $"it was promoted{how} to fill the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";
         }
 
-        var why = VacancyReport.AwaitsKeySource(context.State, election, keySources.Summary)
-            ? "no running member has joined it, and the key source of its group is failing"
-            : DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted";
+        var why = election switch
+        {
+            _ when VacancyReport.AwaitsKeySource(context.State, election, keySources.Summary) =>
+                "no running member has joined it, and the key source of its group is failing",
+            { Request: { Candidate: null } request, Pause: null } =>
+                $"no candidate is eligible, so request {request.Number} cannot be approved yet; {ApprovalText.CandidateStep}, then approve",
+            _ => DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted",
+        };
         return $"No leader after term {election.Term} ({DisplayText.Vacancy(election.Cause, election.Reason)}): {why}.";
     }
 
@@ -137,11 +143,17 @@ internal sealed class ElectionExplainer(
 
         if (election.Request is { } request)
         {
-            var proposed = request.Candidate?.Member ?? "no candidate";
+            var proposed = request.Candidate is { } candidate ? candidate.Member + ApprovalText.FailureSuffix(request) : "no candidate";
             var approvers = request.Approvals.Count == 0
                 ? "no operator"
                 : string.Join(", ", request.Approvals.Select(approval => approval.By.Actor));
             yield return $"Request {request.Number}, revision {request.Revision}, proposes {proposed}; approved by {approvers}.";
+        }
+
+        foreach (var quarantine in election.Quarantined.Values)
+        {
+            var remainingMs = timers.RemainingOf(TimerKey.Quarantine(election, quarantine))?.TotalMilliseconds ?? quarantine.DurationMs;
+            yield return $"The quarantine of {quarantine.Member} ends in {DisplayText.Duration(remainingMs)}.";
         }
 
         foreach (var passed in election.PassedOver)
