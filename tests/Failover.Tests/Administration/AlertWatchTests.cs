@@ -37,10 +37,38 @@ public sealed class AlertWatchTests
         _scene.Lead("orders");
         _scene.Crash("orders");
 
-        var over = Assert.Single(_scene.Until(60));
-        Assert.Equal([reported.Id], over.Ends);
-        Assert.Equal("The reported vacancy of orders has ended, but another has begun.", over.Text);
-        Assert.Equal(Alert.NobodyLeads, Assert.Single(_scene.Until(61)).Event);
+        // The first incident stays open until the second has been opened.
+        Assert.Empty(_scene.Until(60));
+        var sent = _scene.Until(61);
+        Assert.Equal([Alert.NobodyLeads, Alert.LeadsAgain], sent.Select(alert => alert.Event));
+        Assert.Equal([reported.Id], sent[1].Ends);
+        Assert.Equal("The reported vacancy of orders has ended, but another has begun.", sent[1].Text);
+    }
+
+    [Fact]
+    public void A_request_without_a_candidate_is_reported_once_with_both_steps()
+    {
+        _scene.OpenRequest("orders");
+        var withCandidate = _scene.State;
+        _scene.LoseCandidate("orders");
+
+        Assert.Equal(
+            "orders has no leader (crash confirmed). No candidate is eligible, so promotion request 1 cannot be approved yet. " +
+            "No notification follows when a candidate appears: start a replica or make one eligible, then run 'failover approve orders'.",
+            Assert.Single(_scene.Until(0)).Text);
+
+        _scene.State = withCandidate;
+        Assert.Empty(_scene.Until(100));
+    }
+
+    [Fact]
+    public void A_request_that_opens_when_a_candidate_appears_is_reported_after_the_vacancy()
+    {
+        Assert.Equal(Alert.NobodyLeads, Assert.Single(_scene.Until(100)).Event);
+
+        _scene.OpenRequest("orders");
+
+        Assert.Equal(Alert.RequestOpened, Assert.Single(_scene.Until(101)).Event);
     }
 
     [Fact]

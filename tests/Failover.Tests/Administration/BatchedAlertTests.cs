@@ -113,9 +113,10 @@ public sealed class BatchedAlertTests
     }
 
     [Theory]
-    [InlineData(true, "(the key source is failing): tenant~a. Fix the key source first. To see where it fails")]
-    [InlineData(false, "(crash confirmed): tenant~a. To see why")]
-    public void A_request_without_a_candidate_is_not_reported_as_ready_for_approval(bool isSourceFailing, string expected)
+    [InlineData(true, "the key source is failing", "wait until the key source works", "Fix the key source first. To see where it fails")]
+    [InlineData(false, "crash confirmed", "start a replica or make one eligible", "To see why")]
+    public void A_request_without_a_candidate_is_not_reported_as_ready_for_approval(
+        bool isSourceFailing, string cause, string step, string advice)
     {
         var failure = new KeySourceProblem { Member = "web2", Group = "tenant", Kind = KeySourceProblemKind.Failing, Since = default };
         _scene.KeySourceProblems = isSourceFailing ? [failure] : [];
@@ -125,8 +126,40 @@ public sealed class BatchedAlertTests
 
         Assert.Equal(
             "tenant~*: 0 of 1 led. No candidate is eligible, so promotion cannot be approved yet for 1 election " +
-            $"{expected}, run: failover explain tenant~a",
+            $"({cause}): tenant~a. No notification follows when a candidate appears: {step}, then run 'failover approve tenant~a'. " +
+            $"{advice}, run: failover explain tenant~a",
             Assert.Single(_scene.Until(0)).Text);
+    }
+
+    [Fact]
+    public void A_batch_counts_its_requests_without_a_candidate()
+    {
+        _scene.Crash("tenant~a", "tenant~b");
+        _scene.OpenRequest("tenant~a", "tenant~b");
+        _scene.LoseCandidate("tenant~b");
+
+        var text = Assert.Single(_scene.Until(0)).Text;
+
+        Assert.Contains("No candidate is eligible in 1 of them.", text, StringComparison.Ordinal);
+        Assert.EndsWith("approve tenant~b'. To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_incident_stays_open_while_each_new_leader_fails_at_once()
+    {
+        _scene.Crash("tenant~a");
+        _scene.OpenRequest("tenant~a");
+        var opened = Assert.Single(_scene.Until(0));
+
+        for (var second = 20; second <= 100; second += 20)
+        {
+            _scene.Lead("tenant~a");
+            _scene.Vacate(VacancyCause.ServiceFailed, "no schema", "tenant~a");
+            Assert.Empty(_scene.Until(second));
+        }
+
+        _scene.Lead("tenant~a");
+        Assert.Equal([opened.Id], Assert.Single(_scene.Until(101)).Ends);
     }
 
     [Theory]

@@ -143,13 +143,20 @@ internal sealed class VacancyAlertWatch(TimeSpan delay)
     {
         List<Alert> resolutions =
         [
-            .. _notices.Where(notice => notice.IsOver && (notice.IsSent || isCoordinator))
+            .. _notices.Where(notice => CanResolve(notice) && (notice.IsSent || isCoordinator))
                 .GroupBy(notice => notice.Subject)
                 .Select(ended => writer.CreateResolution([.. ended])),
         ];
-        _notices.RemoveAll(notice => notice.IsOver);
+        _notices.RemoveAll(CanResolve);
         return resolutions;
     }
+
+    /// <summary>
+    /// If an election is vacant again, as after a service that fails at once, the resolution waits for the alert about that vacancy.
+    /// Otherwise the operator would have no open incident in between.
+    /// </summary>
+    private bool CanResolve(VacancyNotice notice) =>
+        notice.IsOver && notice.Elections.All(name => !_vacancies.TryGetValue(name, out var next) || next.Stage.IsCovered);
 
     private readonly record struct Topic(string Subject, string Event);
 }

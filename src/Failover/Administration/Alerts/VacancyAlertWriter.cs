@@ -31,10 +31,11 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems))];
         if (!notice.IsBatch)
         {
-            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(elections[0]) + AdviseOnObstacle(elections));
+            var steps = AdviseOnCandidates(elections) + AdviseOnObstacle(elections);
+            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(elections[0]) + steps);
         }
 
-        var advice = AdviseOnObstacle(elections) ?? AdviseOnBatch(elections);
+        var advice = AdviseOnCandidates(elections) + (AdviseOnObstacle(elections) ?? AdviseOnBatch(elections));
         var text = $"{DescribeSet(notice.Subject)} {DescribeBatch(first.Event, elections)}{advice}";
         return Create(notice.Id, first.Event, notice.Subject, text) with
         {
@@ -80,7 +81,13 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             return $"{election.Name} has had no leader for {duration} ({cause}).";
         }
 
-        var candidate = request.Candidate is { } proposed ? $"{proposed.Member} is proposed" : "no candidate is eligible";
+        if (!CanBeApproved(election))
+        {
+            return $"{election.Name} has no leader ({cause}). " +
+                $"No candidate is eligible, so promotion request {request.Number} cannot be approved yet.";
+        }
+
+        var candidate = $"{request.Candidate?.Member} is proposed{ApprovalText.FailureSuffix(request)}";
         return request.IsEscalated
             ? $"{election.Name} has no leader ({cause}), and promotion request {request.Number} is still undecided: {candidate}."
             : $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}.";
@@ -113,6 +120,20 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     }
 
     private static bool CanBeApproved(ElectionStatus election) => election is { Request.Candidate: not null, AwaitsKeySource: false };
+
+    /// <summary>A request is reported once, so its notification must also name the step that follows when it has a candidate.</summary>
+    private static string AdviseOnCandidates(ElectionStatus[] elections)
+    {
+        ElectionStatus[] blocked = [.. elections.Where(election => election.Request is not null && !CanBeApproved(election))];
+        if (blocked.Length == 0)
+        {
+            return "";
+        }
+
+        var share = blocked.Length < elections.Length ? $" No candidate is eligible in {blocked.Length} of them." : "";
+        var first = blocked.Any(election => election.AwaitsKeySource) ? "wait until the key source works" : ApprovalText.CandidateStep;
+        return $"{share} No notification follows when a candidate appears: {first}, then run 'failover approve {SelectionOf(blocked)}'.";
+    }
 
     /// <summary>
     /// Names what must be dealt with before any promotion, or returns null. It refers to the error of a failed service without quoting it,
@@ -148,8 +169,13 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             return $" To see why, run: failover explain {elections[0].Name}";
         }
 
-        var several = VacancySummary.SharedLeader(approvable) is { } member ? $"--member {member}" : "--all";
-        return $" To review and decide, run: failover approve {(approvable is [var only] ? only.Name : several)}";
+        return $" To review and decide, run: failover approve {SelectionOf(approvable)}";
+    }
+
+    private static string SelectionOf(ElectionStatus[] elections)
+    {
+        var several = VacancySummary.SharedLeader(elections) is { } member ? $"--member {member}" : "--all";
+        return elections is [var only] ? only.Name : several;
     }
 
     private static string DescribePause(Pause pause)
