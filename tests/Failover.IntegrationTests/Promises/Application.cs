@@ -15,8 +15,10 @@ internal sealed class Application(int seed, Uri webhook, KeyStore keys, ProblemL
 
     public static readonly TimeSpan NobodyLeadsFor = TimeSpan.FromSeconds(1);
 
+    public static readonly string[] InitialVoters = ["n1", "n2", "n3"];
+
     /// <summary>The initial voters, non-voting members, and both. Three consecutive seeds put every workload on each of them.</summary>
-    private static readonly string[][] Placements = [["n1", "n2", "n3"], ["n4", "w1", "w2"], ["n2", "n3", "w1", "w2"]];
+    private static readonly string[][] Placements = [InitialVoters, ["n4", "w1", "w2"], ["n2", "n3", "w1", "w2"]];
 
     /// <summary>The partition set that the spare member registers with another count while it is misconfigured.</summary>
     public static Workload MisconfiguredSet { get; } = Workload.Of("set-0")!;

@@ -10,7 +10,7 @@ internal sealed class KeySourceEpisodes(
     /// <summary>More than a notification lists.</summary>
     private const int ManyKeys = 130;
 
-    /// <summary>Each group's source fails in another way on all replicas, and the non-voting ones restart meanwhile.</summary>
+    /// <summary>Each group's source fails in another way on all replicas, and all replicas of one group restart meanwhile.</summary>
     public async Task<bool> FailAndRestartAsync()
     {
         SourceFault[] faults = [SourceFault.Throws, SourceFault.TimesOut, SourceFault.Hangs];
@@ -22,7 +22,9 @@ internal sealed class KeySourceEpisodes(
 
         await AwaitNotificationsAsync("key-source-failing");
         await auditor.HoldAsync();
-        foreach (var member in RandomCluster.Names.Except(cluster.Voters))
+
+        // An earlier episode may have made one of them a voter, and a replica that keeps running would keep its keys.
+        foreach (var member in RandomCluster.Names.Except(Application.InitialVoters))
         {
             journal.Step($"crash and restart {member}");
             await cluster.CrashAsync(member);

@@ -27,7 +27,7 @@ internal static class PromiseScenario
         await console.StartAsync();
         var application = new Application(journal.Seed, console.Webhook, new KeyStore(), new ProblemLog());
         var safety = new SafetyChecker(journal) { ComparisonInterval = 64 };
-        await using var cluster = new RandomCluster(initialVoters: 3, journal, safety, application.Register);
+        await using var cluster = new RandomCluster(Application.InitialVoters.Length, journal, safety, application.Register);
         await using var observer = new Observer(application, journal);
         var operators = new Operators(application, journal);
         var auditor = new Auditor(cluster, application, observer, console, operators, journal);
