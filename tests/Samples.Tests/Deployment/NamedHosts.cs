@@ -58,19 +58,15 @@ internal sealed class NamedHosts : IAsyncDisposable
     }
 
     /// <summary>Lets all hosts know each other by these names, one for each; or by none.</summary>
+    /// <remarks>The files are written in place, because a new one would not be mounted over /etc/hosts.</remarks>
     public void Name(params string[] names)
     {
+        var entries = string.Concat(names.Select((name, host) => $"{AddressOf(host)} {name}\n"));
         for (var host = 0; host < _size; host++)
         {
-            NameOn(host, names);
+            File.WriteAllText(Path.Combine(NamesOfHosts, NameOf(host), "hosts"), $"127.0.0.1 localhost\n{entries}");
         }
     }
-
-    /// <summary>Makes one host resolve these names to the current addresses. The others keep theirs, as a DNS cache does.</summary>
-    /// <remarks>The file is written in place, because a new one would not be mounted over /etc/hosts.</remarks>
-    public void NameOn(int host, string[] names) => File.WriteAllText(
-        Path.Combine(NamesOfHosts, NameOf(host), "hosts"),
-        $"127.0.0.1 localhost\n{string.Concat(names.Select((name, other) => $"{AddressOf(other)} {name}\n"))}");
 
     public async ValueTask DisposeAsync()
     {

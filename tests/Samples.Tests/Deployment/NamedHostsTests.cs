@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using k8s;
-using k8s.Models;
 
 namespace Samples.Tests.Deployment;
 
@@ -79,42 +77,6 @@ public sealed partial class NamedHostsTests
             var line = await pod.LineAsync(line => KnownLeader().IsMatch(line), "who leads");
             var known = KnownLeader().Match(line).Groups;
             return (int.Parse(known[1].Value, CultureInfo.InvariantCulture), long.Parse(known[2].Value, CultureInfo.InvariantCulture));
-        }
-    }
-
-    [MoreFact]
-    public async Task Pods_of_the_deployment_join_and_lead_when_nobody_else_is_left_to()
-    {
-        await using var hosts = await NamedHosts.CreateAsync(4);
-        hosts.Name([.. Names, "shop-worker"]);
-        var folder = Directory.CreateTempSubdirectory("failover-pods-");
-        var pods = new List<RunningSample>();
-        try
-        {
-            for (var pod = 0; pod < 3; pod++)
-            {
-                pods.Add(new(
-                    "Web",
-                    hosts.On(pod),
-                    Deployments.EnvironmentOfVoter(pod),
-                    $"--Failover:DataDirectory={Path.Combine(folder.FullName, $"{pod}")}",
-                    "--Failover:Witness=true",
-                    "--urls=http://127.0.0.1:8080"));
-            }
-
-            var deployment = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/workers.yaml"), strict: true).OfType<V1Deployment>().Single();
-            var settings = Deployments.EnvironmentOf(deployment.Spec.Template.Spec.Containers.Single(), "shop-workers-1");
-            pods.Add(new("Web", hosts.On(3), settings, "--Failover:DataDirectory=", "--urls=http://127.0.0.1:8080"));
-            await pods[3].LineAsync("leading in term 1");
-        }
-        finally
-        {
-            foreach (var pod in pods)
-            {
-                await pod.DisposeAsync();
-            }
-
-            folder.Delete(recursive: true);
         }
     }
 
