@@ -23,7 +23,8 @@ END
 }
 
 start_docker() {
-  prepare_state
+  remove_machines
+  use_platform docker || true
   mkdir -p "$DOCKER_CONFIG/cli-plugins" "$STATE"/{etc,etc-work,work/published}
   ln -s "$TOOLS/conda/bin/docker-compose" "$DOCKER_CONFIG/cli-plugins"
   echo '{}' >"$STATE/daemon.json"

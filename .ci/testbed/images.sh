@@ -50,3 +50,22 @@ create_base_layer() (
   tar --create --file "$STATE/base.tar" -- *
   rm -r "$folder"
 )
+
+# create_image TAG DOCKERFILE PATH_IN_IMAGE=PROGRAM... writes the image of a Dockerfile's last stage into $STATE/images, without Docker.
+# ENV and ENTRYPOINT come from the Dockerfile, and the published programs replace its COPY lines.
+create_image() {
+  local tag=$1 stage root copy config
+  stage=$(tac "$REPOSITORY/deploy/docker/$2" | sed '/^FROM /,$d' | tac | sed -z 's/\\\n//g')
+  root=$(mktemp -d -p "$STATE")
+  for copy in "${@:3}"; do cp -r "$PROGRAMS/${copy#*=}" "$root${copy%%=*}"; done
+  chmod -R a+rX "$root"
+  install -d -o 1654 "$root/data"
+  (cd "$root" && tar --create --file "$root.tar" -- *)
+  config=$(jq -n --argjson base "$(base_environment)" --argjson entrypoint "$(sed -n 's/^ENTRYPOINT //p' <<<"$stage")" \
+    --arg env "$(sed -n 's/^ENV //p' <<<"$stage")" '{
+      Entrypoint: $entrypoint, User: "1654", WorkingDir: "/app", Volumes: {"/data": {}},
+      Env: ($base + [$env | scan("\\S+") | sub("\\$PATH"; "/usr/bin")])
+    }')
+  archive "$tag" "$config" "$STATE/base.tar" "$root.tar" >"$STATE/images/${tag/:/-}.tar"
+  rm -r "$root" "$root.tar"
+}

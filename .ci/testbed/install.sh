@@ -1,6 +1,8 @@
 # Downloads the platforms and publishes the programs. Nothing else in the testbed uses the network.
 # shellcheck shell=bash
 
+KUBERNETES_VERSION=1.34.3
+
 install_tools() {
   local package missing=() unpacked=(containerd runc docker.io tini)
   for package in iproute2 iptables jq gcc libc6-dev openssl curl procps python3 rsync systemd; do
@@ -12,10 +14,12 @@ install_tools() {
   fi
 
   [ ! -e "$TOOLS/installed" ] || return 0
-  command -v micromamba >/dev/null || fail "Install micromamba, which downloads Compose from conda-forge."
+  command -v micromamba >/dev/null || fail "Install micromamba, which downloads Kubernetes from conda-forge."
   rm -rf "$TOOLS"/{bin,conda,debs}
   mkdir -p "$TOOLS"/{bin,debs}
-  micromamba create --yes --quiet --prefix "$TOOLS/conda" --override-channels --channel conda-forge docker-compose
+  micromamba create --yes --quiet --prefix "$TOOLS/conda" --override-channels --channel conda-forge \
+    kubernetes-{server,node,client}="$KUBERNETES_VERSION" etcd coredns cni-plugins docker-compose
+  ln -s "$TOOLS"/conda/bin/{etcd,coredns,kubectl,kubelet,kube-{apiserver,controller-manager,scheduler,proxy}} "$TOOLS/bin"
 
   # Unpacked instead of installed, so that they neither register a service nor replace the machine's Docker client.
   cd "$TOOLS/debs"

@@ -17,14 +17,18 @@ await() {
   done
 }
 
-# Creates the folder in which the manual's commands run, and the control group of the machines.
-prepare_state() {
-  mkdir "$STATE"/{records,work}
+# use_platform NAME succeeds if that platform is running. Otherwise it removes any other one, and prepares the state for this one.
+use_platform() {
+  [ "$(cat "$STATE/platform" 2>/dev/null)" != "$1" ] || return 0
+  remove_machines
+  echo "$1" >"$STATE/platform"
+  mkdir "$STATE"/{images,records,work}
   cp -r "$REPOSITORY/deploy" "$STATE/work"
   rm -f "$STATE/work/deploy/docker/.env"
 
   # A subtree below our own group in the cgroup v2 hierarchy. Any v1 hierarchies stay untouched.
   mktemp -d "$(findmnt -nf -t cgroup2 -o TARGET)$(sed -n 's/^0:://p' /proc/self/cgroup)/failover-XXXXXX" >"$STATE/cgroup"
+  return 1
 }
 
 # The start time is recorded with the process id, so that a reused id is never signalled.
@@ -90,6 +94,13 @@ mount --bind /dev/null /etc/resolv.conf
 mount -t tmpfs tmpfs /run
 mount --bind "$2/lib" /var/lib
 mount --bind "$2/log" /var/log
+# The kubelet requires these values. It gets private files, so that the real settings stay as they are.
+for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
+  kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
+  file=$(mktemp -p /run)
+  echo "${setting#*=}" >"$file"
+  mount --bind "$file" "/proc/sys/${setting%=*}"
+done
 mount --make-rshared /
 END
 }

@@ -8,9 +8,6 @@ LOG_SETTINGS=(
   'Logging__Console__FormatterOptions__TimestampFormat=yyyy-MM-ddTHH:mm:ss.ffffff '
 )
 
-# In seconds. A failover takes at most a lease of 2 s, so a longer gap means that the majority was lost.
-MAX_GAP=8
-
 now() { date --utc +%FT%T.%6N; }
 
 # collect_logs MACHINE PATTERN links the files in the matching folders, so that a log outlives its container.

@@ -63,7 +63,8 @@ check_services() {
 
 test_systemd() {
   local machine since term
-  prepare_state
+  remove_machines
+  use_platform systemd || true
   cp -r "$PROGRAMS/cli" "$STATE/work"
   create_operator_commands
   power_on_control
