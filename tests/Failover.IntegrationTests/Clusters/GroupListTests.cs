@@ -58,8 +58,9 @@ public sealed class GroupListTests
         await cluster.WaitForLeaderAsync("tenant~joined");
 
         // A vacancy lasts no time if the entry that creates the election also promotes its leader.
-        var elections = cluster["w1"].Operations().Status.Elections.Where(election => election.Name != "tenant~first");
-        Assert.Equal([true, false], elections.Select(election => election.History[0].VacantMs > 0));
+        var elections = cluster["w1"].Operations().Status.Elections.ToDictionary(election => election.Name);
+        Assert.NotEqual(0, elections["tenant~listed"].History[0].VacantMs);
+        Assert.Equal(0, elections["tenant~joined"].History[0].VacantMs);
     }
 
     private sealed class Keys(params string[] keys) : IElectionKeySource
