@@ -3,12 +3,12 @@ using Failover.Testing;
 namespace Failover.Cli.Tests.Commands;
 
 /// <summary><c>failover serve</c> and <c>run</c> archive the audit trail.</summary>
-public sealed class AuditFileTests : IDisposable
+public sealed class AuditFileTests : ProcessTests
 {
     private readonly TempDirectory _folder = new();
     private readonly ReservedPort _port = new();
 
-    public void Dispose()
+    protected override void CleanUp()
     {
         _port.Dispose();
         _folder.Dispose();

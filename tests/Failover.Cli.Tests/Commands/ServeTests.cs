@@ -5,7 +5,7 @@ using Failover.Testing;
 namespace Failover.Cli.Tests.Commands;
 
 /// <summary>A standalone voter: access control, and the errors for invalid settings.</summary>
-public sealed class ServeTests : IDisposable
+public sealed class ServeTests : ProcessTests
 {
     private const string AliceToken = "alices-own-token";
     private const string MonitorToken = "the-monitors-token";
@@ -19,7 +19,7 @@ public sealed class ServeTests : IDisposable
     private string[] Place =>
         ["--members", $"n1=127.0.0.1:{_port.Number}", "--member", "n1", "--data", _folder.PathOf("data"), Silence];
 
-    public void Dispose()
+    protected override void CleanUp()
     {
         _port.Dispose();
         _folder.Dispose();

@@ -5,7 +5,7 @@ using Failover.Testing;
 namespace Failover.Cli.Tests.Commands;
 
 /// <summary>A settings file that was written for the program of <c>failover run</c>.</summary>
-public sealed class SettingsFileTests : IDisposable
+public sealed class SettingsFileTests : ProcessTests
 {
     private readonly TempDirectory _folder = new();
     private readonly ReservedPort _port = new();
@@ -20,7 +20,7 @@ public sealed class SettingsFileTests : IDisposable
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    public void Dispose()
+    protected override void CleanUp()
     {
         _port.Dispose();
         _folder.Dispose();

@@ -2,7 +2,7 @@
 namespace Failover.Cli.Tests.Http;
 
 /// <summary>The CLI's behavior if <c>http_proxy</c> names an internet proxy.</summary>
-public sealed class ProxyTests
+public sealed class ProxyTests : ProcessTests
 {
     private const string Denied = "<html><body>Proxy: access to this host is denied by policy</body></html>";
 

@@ -4,7 +4,7 @@ using Failover.Cli.Output;
 namespace Failover.Cli.Tests.Output;
 
 /// <summary>Piping the output to programs that exit early, such as <c>grep -q</c> and <c>head</c>.</summary>
-public sealed class PipeTests
+public sealed class PipeTests : ProcessTests
 {
     [Theory]
     [InlineData("status", 0)]

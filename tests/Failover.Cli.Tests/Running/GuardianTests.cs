@@ -7,7 +7,7 @@ using Failover.Sessions;
 namespace Failover.Cli.Tests.Running;
 
 /// <summary>A real guardian process, with deadlines that the test sets.</summary>
-public sealed class GuardianTests
+public sealed class GuardianTests : ProcessTests
 {
     private static readonly Deadlines Never = new(long.MaxValue / 2, long.MaxValue / 2);
 

@@ -5,13 +5,13 @@ using Failover.Testing;
 namespace Failover.Cli.Tests.Running;
 
 /// <summary>The command line of <c>failover run</c>, and what its program inherits.</summary>
-public sealed class RunTests : IDisposable
+public sealed class RunTests : ProcessTests
 {
     private static readonly string Shell = OperatingSystem.IsWindows() ? "cmd" : "sh";
 
     private readonly TempDirectory _folder = new();
 
-    public void Dispose() => _folder.Dispose();
+    protected override void CleanUp() => _folder.Dispose();
 
     [Theory]
     [InlineData("run jobs", "The program is missing.")]

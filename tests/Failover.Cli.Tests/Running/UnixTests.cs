@@ -7,11 +7,11 @@ using Failover.Testing;
 namespace Failover.Cli.Tests.Running;
 
 /// <summary>Signals and process groups.</summary>
-public sealed class UnixTests : IDisposable
+public sealed class UnixTests : ProcessTests
 {
     private readonly TempDirectory _folder = new();
 
-    public void Dispose() => _folder.Dispose();
+    protected override void CleanUp() => _folder.Dispose();
 
     /// <summary>The numbers are from signal(7) for x86 and Arm, and from bsd/sys/signal.h in Apple's XNU.</summary>
     [Theory]
