@@ -4,7 +4,7 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
 
 export CI=true DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
-export FAILOVER_TEST_PACKAGES=${FAILOVER_TEST_PACKAGES:-1}
+export FAILOVER_TEST_CI=${FAILOVER_TEST_CI:-1} FAILOVER_TEST_PACKAGES=${FAILOVER_TEST_PACKAGES:-1}
 
 status=0
 wine_passed=0 wine_failed=0 wine_skipped=0

@@ -19,7 +19,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
+    [CiFact]
     public Task Killing_the_leader_shows_the_result_of_each_cluster_and_adds_a_row() =>
         An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "was killed", true);
 
@@ -109,7 +109,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await Expect(page.Page.Locator("#about")).ToHaveTextAsync("Experiment 1 · Kill the leader");
     }
 
-    [Fact]
+    [CiFact]
     public async Task A_phone_with_the_code_predicts_waits_approves_and_can_do_nothing_else()
     {
         await using var projector = await chromium.OpenAsync(1280, height: 800);

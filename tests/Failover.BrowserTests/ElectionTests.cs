@@ -26,13 +26,13 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
 
     public ValueTask DisposeAsync() => _view?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    [Fact]
+    [CiFact]
     public Task The_replay_after_a_freeze_agrees_with_the_logs_of_the_members() => CheckReplayAsync("hang-coordinator", "Pre-vote");
 
     [MoreFact]
     public Task The_replay_after_a_crash_agrees_with_the_logs_of_the_members() => CheckReplayAsync("kill-coordinator", "Detection");
 
-    [Fact]
+    [CiFact]
     public async Task Without_a_majority_nobody_leads_and_work_resumes_afterwards()
     {
         await _page.HoldFaultsAsync();

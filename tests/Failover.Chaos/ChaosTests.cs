@@ -13,12 +13,19 @@ public sealed class ChaosTests(ITestOutputHelper output)
     private static readonly FaultGroup[] OnSharedCluster =
         [FaultGroup.Signals, FaultGroup.Directories, FaultGroup.Processors, FaultGroup.Operations, FaultGroup.Members, FaultGroup.Steps];
 
-    /// <summary>Groups that need a dedicated environment. The remaining groups are left to longer runs.</summary>
+    /// <summary>Groups that need a dedicated environment, and run in CI. The remaining groups are left to longer runs.</summary>
     private static readonly FaultGroup[] OnDedicatedClusters = [FaultGroup.Network, FaultGroup.Disks];
 
-    public static TheoryData<string> Groups => ChaosSettings.IsShort
-        ? [string.Join(", ", OnSharedCluster), .. OnDedicatedClusters.Select(group => $"{group}")]
-        : [.. Enum.GetNames<FaultGroup>()];
+    public static TheoryData<string> Groups()
+    {
+        if (!ChaosSettings.IsShort)
+        {
+            return [.. Enum.GetNames<FaultGroup>()];
+        }
+
+        var shared = string.Join(", ", OnSharedCluster);
+        return OptIn.IsSet(OptIn.Ci) ? [shared, .. OnDedicatedClusters.Select(group => $"{group}")] : [shared];
+    }
 
     [Theory]
     [MemberData(nameof(Groups))]

@@ -18,7 +18,7 @@ public sealed class ManyElectionsClusterTests
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [CiFact]
     public async Task Two_operators_drain_a_member_that_leads_400_elections_and_balance_them_again()
     {
         await using var cluster = await StartAsync(elections: 400, approvals: 2);
@@ -90,7 +90,7 @@ public sealed class ManyElectionsClusterTests
         Assert.Single(audit, record => record.Verb == "pause-refused");
     }
 
-    [Fact]
+    [CiFact]
     public async Task Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record()
     {
         await using var cluster = await StartAsync(elections: 1_024, approvals: 1);

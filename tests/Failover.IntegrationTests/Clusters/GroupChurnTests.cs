@@ -12,7 +12,7 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
     private const int Batch = 1_000;
     private const long Megabyte = 1 << 20;
 
-    [Fact]
+    [CiFact]
     public Task Ten_thousand_joins_and_leaves_leave_nothing_behind() => ChurnAsync(voters: 1, keys: 10_000);
 
     [MoreFact]

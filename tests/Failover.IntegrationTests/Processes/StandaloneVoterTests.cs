@@ -19,7 +19,7 @@ public sealed class StandaloneVoterTests : IAsyncDisposable
 
     public StandaloneVoterTests() => _voter = Serve();
 
-    [Fact]
+    [CiFact]
     public async Task Two_applications_and_a_standalone_voter_survive_the_loss_of_any_one()
     {
         Directory.CreateDirectory(_cluster.RecordDirectory);

@@ -16,14 +16,14 @@ public sealed class StarvationTests
     /// <summary>Long enough for a lease to expire even if the coordinator confirms renewals for a while.</summary>
     private static readonly TimeSpan CoordinatorSpike = TimeSpan.FromSeconds(7);
 
-    [Fact]
+    [CiFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_host_names() =>
         StarveAllAsync(new() { UsesTls = true, Host = "localhost" });
 
     [MoreFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_addresses() => StarveAllAsync(new() { UsesTls = true });
 
-    [Fact]
+    [CiFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_host_names() => StarveAllAsync(new() { Host = "localhost" });
 
     [IdleFact]

@@ -20,7 +20,7 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
     private readonly ConcurrentDictionary<string, string[]> _holds = [];
     private int _first;
 
-    [Fact]
+    [CiFact]
     public Task No_tenant_has_two_leaders_and_the_tenants_end_up_evenly_spread() => RunAsync("n1");
 
     [MoreFact]

@@ -22,7 +22,7 @@ public sealed class PromiseTests(ITestOutputHelper output)
         [6] = [Situation.DrainOfSlowServices, Situation.RandomFaultsOfApplication],
     };
 
-    [Fact]
+    [CiFact]
     public Task The_promises_hold_through_faults_of_the_cluster() => RunAsync(
         ShortRun.Keys,
         journal => PromiseScenario.RunAsync(journal, ShortRun[journal.Seed]),

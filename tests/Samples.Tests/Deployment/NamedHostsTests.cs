@@ -9,7 +9,7 @@ public sealed partial class NamedHostsTests
 {
     private static readonly string[] Names = [.. Enumerable.Range(0, 3).Select(pod => $"shop-{pod}.shop-members")];
 
-    [Fact]
+    [CiFact]
     public async Task Members_find_each_other_whatever_happens_to_their_names()
     {
         await using var hosts = await NamedHosts.CreateAsync(3);

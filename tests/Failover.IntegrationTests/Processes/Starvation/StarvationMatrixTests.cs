@@ -14,7 +14,7 @@ public sealed class StarvationMatrixTests
     /// <summary>Starved members mostly sleep. On Windows, though, each child's output blocks two of this process's pool threads.</summary>
     private static readonly int ConcurrentCells = OperatingSystem.IsWindows() ? 1 : 4;
 
-    [Fact]
+    [CiFact]
     public Task The_main_cells_have_their_documented_outcomes() => RunAsync(StarvationMatrix.Cells.Where(cell => cell.IsDefault));
 
     [MoreFact]

@@ -3,6 +3,9 @@ namespace Failover.TestSupport;
 /// <summary>The environment variables that add tests to the default run.</summary>
 internal static class OptIn
 {
+    /// <summary>Adds the release tests, the mutants, and the slowest tests that every change must pass. Set by <c>.ci/run</c>.</summary>
+    public const string Ci = "FAILOVER_TEST_CI";
+
     /// <summary>Adds slow variations of scenarios that the default run already covers. Set by <c>.ci/long</c>.</summary>
     public const string MoreCases = "FAILOVER_TEST_CASES";
 
