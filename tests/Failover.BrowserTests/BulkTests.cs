@@ -223,6 +223,12 @@ public sealed class BulkTests(Chromium chromium)
         await Expect(page.Total("requests")).ToContainTextAsync("A drain or balance awaits approval");
         await Expect(page.Dialog).ToBeHiddenAsync();
 
+        await page.OpenDialogAsync("drain", Fleet.BillingLeader);
+        await Expect(page.Dialog).ToContainTextAsync("Its handovers have 1 of 2 approvals, by");
+        await Expect(page.Dialog.GetByLabel("Also approve the handovers")).ToBeCheckedAsync();
+        await view.Page.Keyboard.PressAsync("Escape");
+        await Expect(page.Dialog).ToBeHiddenAsync();
+
         await page.OpenDialogAsync("policy");
         await page.Dialog.GetByLabel("Required approvals").FillAsync("1");
         await Expect(caution).ToContainTextAsync("This lowers the required approvals from 2 to 1.");

@@ -18,6 +18,9 @@ internal sealed record MemberRow
     [Description("Whether it is a candidate in an election that you may see. A witness is not.")]
     public required bool IsCandidate { get; init; }
 
+    [Description("The approvals of a drain that awaits another operator, for example '1 of 2 approvals, by alice'; or null.")]
+    public string? PendingDrain { get; init; }
+
     public static IReadOnlyList<MemberRow> All(ClusterStatus status)
     {
         var led = status.Elections.Where(_ => status.Outage is null)
@@ -35,6 +38,9 @@ internal sealed record MemberRow
                 IsUp = IsMemberUp(status, member),
                 Leaderships = led[member.Name].Count(),
                 IsCandidate = candidates.Contains(member.Name),
+                PendingDrain = status.PendingPlans.FirstOrDefault(plan => plan.Member == member.Name) is { } drain
+                    ? ApprovalText.Progress(drain.ApprovedBy.Count, drain.ApprovalsNeeded, drain.ApprovedBy)
+                    : null,
             }),
         ];
     }

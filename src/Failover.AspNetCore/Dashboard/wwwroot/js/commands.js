@@ -23,8 +23,8 @@ const named = candidate => (candidate.excluded ? `${candidate.member} (${candida
 
 const target = (form, body) => (form.get('target') ? { ...body, target: form.get('target') } : body);
 
-const approvalOption = (rows, isDrain) =>
-  (rows.some(row => needsApproval(row, isDrain) && mayOperate(row.name)) ? tick('approve', 'Also approve the handovers', false) : null);
+const approvalOption = (rows, isDrain, isPending = false) =>
+  (rows.some(row => needsApproval(row, isDrain) && mayOperate(row.name)) ? tick('approve', 'Also approve the handovers', isPending) : null);
 
 const approval = form => (form.has('approve') ? { approve: true } : {});
 
@@ -122,9 +122,10 @@ export const commands = {
   'drain': {
     isAboutMember: true,
     title: member => ['Drain ', bdi(member.name)],
-    text: () => 'The member releases its leaderships and is ineligible until it is undrained. A voter keeps its vote and can be the coordinator.',
+    text: ({ pendingDrain }) => 'The member releases its leaderships and is ineligible until it is undrained. A voter keeps its vote and can be the coordinator.'
+      + (pendingDrain ? ` Its handovers have ${pendingDrain}, and await another operator.` : ''),
     releases: async member => (await rowsOf(member.name)).filter(row => row.leader),
-    fields: (_, __, released) => [reason(true), approvalOption(released, true)],
+    fields: ({ pendingDrain }, _, released) => [reason(true), approvalOption(released, true, Boolean(pendingDrain))],
     body: approval,
     go: 'Drain', kind: 'bad',
   },
