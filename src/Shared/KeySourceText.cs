@@ -25,7 +25,8 @@ internal static class KeySourceText
         }
 
         return $"{source} suddenly returned an empty list on {List(alike.Select(problem => problem.Member))}. "
-            + "A member with an empty list serves no keys. Restore the list, or restart each such member if it is meant to be empty.";
+            + "A member with an empty list stops the leader services of all its keys. "
+            + "Restore the list, or restart each such member if it is meant to be empty.";
     }
 
     /// <summary>Names the members and the errors of failures, for example <c>web1, web2 (IOException)</c>.</summary>

@@ -16,7 +16,10 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     /// <summary>The <see cref="CauseOf"/> of the elections, or null if the line combines several causes.</summary>
     public string? Cause { get; init; }
 
-    /// <summary>Names the first election whose leader service failed, with the error, or else the first pause; null otherwise.</summary>
+    /// <summary>
+    /// Names the first election whose leader service failed, with the error. Otherwise it explains the first election's pause or lack of
+    /// candidates, or is null.
+    /// </summary>
     public string? Detail
     {
         get
@@ -26,8 +29,14 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
                 return $"{ElectionNames.Display(failed.Name)}: {failed.WhyVacant}.";
             }
 
-            return Elections[0] is { Pause: { } pause } paused
-                ? $"{ElectionNames.Display(paused.Name)} is {VacancyText.Of(pause)}."
+            var first = Elections[0];
+            if (first.Pause is { } pause)
+            {
+                return $"{ElectionNames.Display(first.Name)} is {VacancyText.Of(pause)}.";
+            }
+
+            return Obstacle == VacancyObstacle.NoCandidate && first is { WhyVacant: { } why, AwaitsKeySource: false }
+                ? $"{ElectionNames.Display(first.Name)}: {why}."
                 : null;
         }
     }

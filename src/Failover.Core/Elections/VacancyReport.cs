@@ -12,6 +12,9 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     /// <summary>A service that ran for longer than this did not simply repeat its predecessor's failure.</summary>
     private static readonly TimeSpan ShortTerm = TimeSpan.FromMinutes(5);
 
+    /// <summary>The part of <see cref="Why"/> that names a remedy other than <see cref="NextStep"/>, or null.</summary>
+    public string? Remedy { get; private init; }
+
     /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
     public static VacancyReport? Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem>? keySources = null)
     {
@@ -25,7 +28,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         var forecast = HasServiceFailedRepeatedly(election)
             ? "; the service keeps failing, so the next leader will probably fail as well unless the error is fixed first"
             : "";
-        return new VacancyReport($"{cause}; {obstacle.Description}{forecast}", obstacle.NextStep);
+        var remedy = obstacle.Remedy is null ? "" : $"; {obstacle.Remedy}";
+        return new VacancyReport($"{cause}; {obstacle.Description}{remedy}{forecast}", obstacle.NextStep) { Remedy = obstacle.Remedy };
     }
 
     /// <summary>Whether no running member has joined the election while a key source fails, so that its key may still be in use.</summary>
@@ -69,12 +73,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         if (GroupRules.HasNoRunningCandidate(state, election) && NeedsRemoval(election))
         {
-            var kept = GroupRules.AwaitsOperator(election) ? ", and it is kept until an operator approves a leader or removes it" : "";
-            var needsApproval = election.Request is not null || election.Policy.Name == PromotionPolicy.OperatorApprovedName;
-            var restart = needsApproval ? "; if its key is still in use, start a replica, then approve" : "";
-            return new Obstacle(
-                $"no running member has joined it{List(state, election, election.Candidates.Keys)}{kept}{restart}",
-                $"{RemovalRules.Verb} {election.Name} --reason TEXT");
+            return DescribeUnjoined(state, election, keySources);
         }
 
         if (election.Request is { Candidate: null } blocked)
@@ -107,7 +106,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         string[] eligible = [.. election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null)];
         if (eligible.Length == 0)
         {
-            return new Obstacle($"no candidate is eligible{List(state, election, election.Candidates.Keys)}", explain);
+            var reasons = List(state, election, election.Candidates.Keys);
+            return new Obstacle($"no candidate is eligible{reasons}", explain, FindRemedyWithoutCandidates(state, election));
         }
 
         if (!eligible.All(IsPassedOver))
@@ -126,6 +126,51 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);
     }
+
+    /// <summary>
+    /// Removal is the next step only for a key that its last candidate has left on purpose. After a crash, a shutdown or an emptied list,
+    /// the key is probably still in use, and its first leader after a removal would need no approval.
+    /// </summary>
+    private static Obstacle DescribeUnjoined(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources)
+    {
+        var explain = $"explain {election.Name}";
+        var unjoined = $"no running member has joined it{List(state, election, election.Candidates.Keys)}";
+        var approve = NeedsApproval(election) ? ", then approve" : "";
+        var group = NameSyntax.GroupOf(election.Name);
+        if (keySources.Any(problem => problem.Kind == KeySourceProblemKind.Emptied && problem.Group == group))
+        {
+            var emptied = $"{unjoined}, and the key source of its group returned an empty list";
+            return new Obstacle(emptied, explain, $"restore the list{approve}");
+        }
+
+        if (election.IsAbandoned)
+        {
+            return new Obstacle(
+                $"{unjoined}, and it is kept until an operator approves a leader or removes it",
+                $"{RemovalRules.Verb} {election.Name} --reason TEXT",
+                $"if its key is still in use, let a replica join it{approve}");
+        }
+
+        return new Obstacle(unjoined, explain, $"start a replica{approve}; use {RemovalRules.Verb} only if its key is no longer in use");
+    }
+
+    private static string? FindRemedyWithoutCandidates(ClusterState state, ElectionState election)
+    {
+        if (!election.IsAbandoned && !election.Candidates.Values.Any(state.IsLive))
+        {
+            return NeedsApproval(election) ? "start a replica, then approve" : "start a replica";
+        }
+
+        if (election.Quarantined.IsEmpty)
+        {
+            return null;
+        }
+
+        return NeedsApproval(election) ? "wait until a quarantine ends and a request opens" : "wait until a quarantine ends";
+    }
+
+    private static bool NeedsApproval(ElectionState election) =>
+        election.Request is not null || election.Policy.Name == PromotionPolicy.OperatorApprovedName;
 
     /// <summary>A paused election may disappear when it is resumed, and one that was left is about to.</summary>
     private static bool NeedsRemoval(ElectionState election) =>
@@ -153,5 +198,5 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         bool Repeats(string? reason) => reason is not null && reason == election.Reason;
     }
 
-    private sealed record Obstacle(string Description, string? NextStep);
+    private sealed record Obstacle(string Description, string? NextStep, string? Remedy = null);
 }

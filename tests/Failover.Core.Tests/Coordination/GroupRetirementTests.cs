@@ -87,8 +87,10 @@ public sealed class GroupRetirementTests
 
         _scene.Read("b", seconds: 40, isComplete: false);
 
-        Assert.Equal(Removal, _scene.Report.NextStep);
-        Assert.EndsWith("no running member has joined it", _scene.Report.Why, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "no running member has joined it; start a replica; use remove-election only if its key is no longer in use",
+            _scene.Report.Why,
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -77,7 +77,7 @@ public sealed class KeySourceReportTests
         _scene.Join("a", Acme);
         _scene.Crash("a");
         Cluster["b"].SetKeySourceProblems("device", [Failure("b") with { Group = "device" }]);
-        Assert.StartsWith("remove-election", Explain().NextStep, StringComparison.Ordinal);
+        Assert.Contains("remove-election", Explain().Summary, StringComparison.Ordinal);
 
         Fail("b");
 
@@ -86,6 +86,37 @@ public sealed class KeySourceReportTests
         Assert.EndsWith("the key source of its group is failing.", explanation.Summary, StringComparison.Ordinal);
         Assert.StartsWith(
             "The key source of group tenant is failing on b (IOException).", explanation.Details[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void After_the_crash_of_every_replica_the_advice_is_to_start_one()
+    {
+        _scene.Policy = StateBuilder.Approved(approvals: 2);
+        _scene.Join("a", Acme);
+        _scene.Crash("a");
+
+        var explanation = Explain();
+
+        Assert.Equal($"explain {Acme}", explanation.NextStep);
+        Assert.Contains("no candidate is eligible; start a replica, then approve;", explanation.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_key_that_an_emptied_list_has_dropped_is_not_advised_for_removal()
+    {
+        _scene.Policy = StateBuilder.Approved();
+        _scene.Join("a", Acme);
+        _scene.Join("b", Acme);
+        _scene.Crash("a");
+        _scene.Leave("b", Acme);
+        Assert.StartsWith("remove-election", Explain().NextStep, StringComparison.Ordinal);
+
+        Cluster["b"].SetKeySourceProblems("tenant", [Failure("b") with { Kind = KeySourceProblemKind.Emptied, ErrorType = null }]);
+
+        var explanation = Explain();
+        Assert.Equal($"explain {Acme}", explanation.NextStep);
+        Assert.EndsWith("restore the list, then approve.", explanation.Summary, StringComparison.Ordinal);
+        Assert.Contains("returned an empty list on b", explanation.Details[0], StringComparison.Ordinal);
     }
 
     private static KeySourceProblem Failure(string member) => new()

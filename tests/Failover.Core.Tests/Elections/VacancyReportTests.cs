@@ -14,7 +14,7 @@ public sealed class VacancyReportTests
 
     [Theory]
     [InlineData("e", "so request 1 cannot be approved yet; start a replica or make one eligible, then approve", "explain e")]
-    [InlineData("tenant~a", "if its key is still in use, start a replica, then approve", "remove-election tenant~a --reason TEXT")]
+    [InlineData("tenant~a", "start a replica, then approve; use remove-election only if its key is no longer in use", "explain tenant~a")]
     public void A_request_without_a_candidate_names_both_steps(string name, string why, string nextStep)
     {
         var log = WithOpenRequest(Approved());
@@ -108,7 +108,7 @@ public sealed class VacancyReportTests
         }
 
         Assert.StartsWith(
-            $"{Reason}; no candidate is eligible (a, b, c: it is quarantined);",
+            $"{Reason}; no candidate is eligible (a, b, c: it is quarantined); wait until a quarantine ends;",
             VacancyReport.Of(log.State, log.Election)!.Why,
             StringComparison.Ordinal);
     }

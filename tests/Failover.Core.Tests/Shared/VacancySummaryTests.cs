@@ -82,6 +82,18 @@ public sealed class VacancySummaryTests
     }
 
     [Fact]
+    public void A_lack_of_candidates_is_shown_with_its_remedy()
+    {
+        var log = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.CrashConfirmed, null, 0));
+        var report = VacancyReport.Of(log.State, log.Election with { Candidates = log.Election.Candidates.Clear() })!;
+        var election = Vacancy("web1") with { Name = "orders", Candidates = [], WhyVacant = report.Why };
+
+        var line = Assert.Single(VacancySummary.Of(Status(election)));
+
+        Assert.Equal("orders: crash confirmed; no candidate is eligible; start a replica.", line.Detail);
+    }
+
+    [Fact]
     public void A_drain_is_named()
     {
         var status = Status(Requested with { Cause = VacancyCause.HandedOver }) with

@@ -79,9 +79,9 @@ internal sealed class Auditor(
             .Where(source => status?.KeySourceProblems.Any(one => one.Member == source.Name && one.Group == source.Group.Name) != true)
             .Select(source => $"the status lacks the failure of {source.Group.Name} on {source.Name}");
         var misadvised = (status?.Elections ?? [])
-            .Where(election => election.NextStep?.StartsWith("remove-election", StringComparison.Ordinal) == true)
+            .Where(election => $"{election.WhyVacant} {election.NextStep}".Contains("remove-election", StringComparison.Ordinal))
             .Where(election => Workload.Of(election.Name) is { } workload && application.HasFailingSource(workload))
-            .Select(election => $"the status advises '{election.NextStep}'");
+            .Select(election => $"the status advises the removal of {election.Name}");
         return Task.FromResult(application.Connected.Count() < RandomCluster.Names.Count
             ? "a member has no session"
             : unreported.Concat(misadvised).FirstOrDefault());

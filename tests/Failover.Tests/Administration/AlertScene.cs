@@ -20,6 +20,8 @@ internal sealed class AlertScene
 
     public string? Abandonment { get; set; }
 
+    public int ApprovalsNeeded { get; set; } = 1;
+
     public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; set; } = [];
 
     /// <summary>Evaluates each second up to this one, and returns what was sent.</summary>
@@ -68,7 +70,7 @@ internal sealed class AlertScene
             Candidate = new SessionId("n3", 1),
             Evidence = new() { Cause = election.Cause, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 },
             EvidenceDigest = "",
-            ApprovalsNeeded = 1,
+            ApprovalsNeeded = ApprovalsNeeded,
             OpenedAt = Now,
             RevisedAt = Now,
         },

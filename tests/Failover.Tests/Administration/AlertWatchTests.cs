@@ -15,7 +15,10 @@ public sealed class AlertWatchTests
         Assert.Empty(_scene.Until(29));
         var reported = Assert.Single(_scene.Until(30));
         Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
-        Assert.Equal("orders has had no leader for 32 s (crash confirmed).", reported.Text);
+        Assert.Equal(
+            "orders has had no leader for 32 s (crash confirmed). " +
+            "No candidate is running, so start a replica. For details, run: failover explain orders",
+            reported.Text);
         Assert.Null(reported.Elections);
         Assert.Empty(_scene.Until(100));
 

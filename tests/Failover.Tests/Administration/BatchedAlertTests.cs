@@ -24,7 +24,7 @@ public sealed class BatchedAlertTests
         Assert.Equal("shop/orders.1-after-term-4-1000-nobody-leads", alert.Id);
         Assert.Equal(
             "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (n3 crashed): orders.1, orders.2, orders.3. " +
-            "To see why, run: failover explain orders.1",
+            "No candidate is running, so start a replica. For details, run: failover explain orders.1",
             alert.Text);
 
         _scene.Lead("orders.1", "orders.2");
@@ -80,6 +80,18 @@ public sealed class BatchedAlertTests
         var alert = Assert.Single(_scene.Until(0));
 
         Assert.EndsWith($"{causes} To review and decide, run: failover approve {selection}", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("tenant~a")]
+    [InlineData("dispatcher")]
+    public void A_request_that_needs_several_operators_states_their_number(string election)
+    {
+        _scene.ApprovalsNeeded = 2;
+        _scene.Crash(election);
+        _scene.OpenRequest(election);
+
+        Assert.Contains(". 2 operators must approve.", Assert.Single(_scene.Until(0)).Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -267,7 +279,8 @@ public sealed class BatchedAlertTests
 
         var alert = Assert.Single(_scene.Until(30));
 
-        Assert.EndsWith($": tenant[\"{shown}\"]. To see why, run: failover explain {election}", alert.Text, StringComparison.Ordinal);
+        Assert.Contains($": tenant[\"{shown}\"]. No candidate", alert.Text, StringComparison.Ordinal);
+        Assert.EndsWith($"run: failover explain {election}", alert.Text, StringComparison.Ordinal);
         Assert.Equal([election], alert.Elections);
     }
 
@@ -279,7 +292,7 @@ public sealed class BatchedAlertTests
         var alert = Assert.Single(_scene.Until(31));
 
         Assert.Equal((50_000, 100), (alert.Count, alert.Elections!.Count));
-        Assert.Contains("tenant~00003, tenant~00004 and 49995 more. To see why", alert.Text, StringComparison.Ordinal);
+        Assert.Contains("tenant~00003, tenant~00004 and 49995 more. No candidate", alert.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -64,20 +64,21 @@ internal sealed class ElectionExplainer(
 
         candidates.SetLeaderships(context.State, index.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
+        var vacancy = VacancyReport.Of(context.State, election, keySources.Summary);
         return new Explanation
         {
             Election = name,
             Coordinator = context.Settings.Self,
             Term = election.Term,
-            Summary = Summarize(election),
+            Summary = Summarize(election, vacancy?.Remedy),
             Details = [.. Details(election, ranking)],
-            NextStep = VacancyReport.Of(context.State, election, keySources.Summary)?.NextStep,
+            NextStep = vacancy?.NextStep,
             GapMs = releases.GapBefore(election)?.TotalMilliseconds,
             Candidates = ranking.Report(context.State, election, candidates),
         };
     }
 
-    private string Summarize(ElectionState election)
+    private string Summarize(ElectionState election, string? remedy)
     {
         if (election.Leader is { } leader)
         {
@@ -90,6 +91,7 @@ internal sealed class ElectionExplainer(
         {
             _ when VacancyReport.AwaitsKeySource(context.State, election, keySources.Summary) =>
                 "no running member has joined it, and the key source of its group is failing",
+            _ when remedy is not null => $"no candidate is eligible; {remedy}",
             { Request: { Candidate: null } request, Pause: null } =>
                 $"no candidate is eligible, so request {request.Number} cannot be approved yet; {ApprovalText.CandidateStep}, then approve",
             _ => DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted",
@@ -99,9 +101,10 @@ internal sealed class ElectionExplainer(
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
     {
-        if (KeySourceText.FailuresOf(NameSyntax.GroupOf(election.Name), keySources.Summary) is [_, ..] failures)
+        var group = NameSyntax.GroupOf(election.Name);
+        foreach (var problems in KeySourceText.Combine(keySources.Summary.Where(problem => problem.Group == group)))
         {
-            yield return KeySourceText.Describe(failures);
+            yield return KeySourceText.Describe(problems);
         }
 
         if (VacancyReport.HasServiceFailedRepeatedly(election))
@@ -156,12 +159,17 @@ internal sealed class ElectionExplainer(
             yield return $"The quarantine of {quarantine.Member} ends in {DisplayText.Duration(remainingMs)}.";
         }
 
+        if (election is { IsVacant: true, Request: null, Quarantined.IsEmpty: false } && !ApprovalRules.OneOperatorDecides(election))
+        {
+            yield return "With several approvals, a quarantined candidate can be forced only while a request is open.";
+        }
+
         foreach (var passed in election.PassedOver)
         {
             yield return $"{passed.Session} is not proposed: {DisplayText.Of(passed.Reason)}.";
         }
 
-        if (election.IsVacant && ranking.Eligible.Count == 0)
+        if (election is { IsVacant: true, Candidates.IsEmpty: false } && ranking.Eligible.Count == 0)
         {
             yield return "No candidate is eligible; the candidate list gives the reasons.";
         }

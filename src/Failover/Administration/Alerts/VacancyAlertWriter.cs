@@ -90,7 +90,8 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         var candidate = $"{request.Candidate?.Member} is proposed{ApprovalText.FailureSuffix(request)}";
         return request.IsEscalated
             ? $"{election.Name} has no leader ({cause}), and promotion request {request.Number} is still undecided: {candidate}."
-            : $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}.";
+            : $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}."
+                + DescribeOperators([election]);
     }
 
     private string DescribeSet(string name) =>
@@ -156,8 +157,13 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             return $" To see the error, run: failover explain {failed.Name}";
         }
 
-        return Array.Find(elections, election => election is { Pause: not null, Request: null }) is { Pause: { } pause } paused
-            ? $" {NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}"
+        if (Array.Find(elections, election => election is { Pause: not null, Request: null }) is { Pause: { } pause } paused)
+        {
+            return $" {NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}";
+        }
+
+        return elections.All(election => election.Request is null && election.Candidates.All(candidate => candidate.Session is null))
+            ? $" No candidate is running, so start a replica. For details, run: failover explain {elections[0].Name}"
             : null;
     }
 
@@ -169,8 +175,11 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             return $" To see why, run: failover explain {elections[0].Name}";
         }
 
-        return $" To review and decide, run: failover approve {SelectionOf(approvable)}";
+        return $"{DescribeOperators(approvable)} To review and decide, run: failover approve {SelectionOf(approvable)}";
     }
+
+    private static string DescribeOperators(ElectionStatus[] approvable) =>
+        approvable.Max(election => election.Request!.ApprovalsNeeded) is > 1 and var needed ? $" {needed} operators must approve." : "";
 
     private static string SelectionOf(ElectionStatus[] elections)
     {
