@@ -178,8 +178,11 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         return $"{DescribeOperators(approvable)} To review and decide, run: failover approve {SelectionOf(approvable)}";
     }
 
-    private static string DescribeOperators(ElectionStatus[] approvable) =>
-        approvable.Max(election => election.Request!.ApprovalsNeeded) is > 1 and var needed ? $" {needed} operators must approve." : "";
+    private static string DescribeOperators(ElectionStatus[] approvable)
+    {
+        var needed = approvable.Max(election => election.Request!.ApprovalsNeeded);
+        return needed > 1 ? $" {needed} operators must approve." : "";
+    }
 
     private static string SelectionOf(ElectionStatus[] elections)
     {
