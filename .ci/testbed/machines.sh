@@ -144,5 +144,5 @@ remove_machines() {
 # keep_logs FOLDER copies the logs of the platform and the members.
 keep_logs() {
   mkdir -p "$1"
-  (cd "$STATE" && { find . -maxdepth 2 -name '*.log' && find records -name '*.log'; } | xargs -r cp --parents -t "$1")
+  (cd "$STATE" && { find . -maxdepth 2 -name '*.log' && find records -mindepth 2 -name '*.log'; } | xargs -r cp --parents -t "$1")
 }
