@@ -75,9 +75,11 @@ public sealed class FailoverLogTests
             await (cause == VacancyCause.HandedOver ? cluster.StopAsync(Leader) : cluster.CrashAsync(Leader));
         }
 
+        // Each member writes its summary after its own quiet time, so the previous leader can be the last.
         var others = members.Where(member => member.Name != Leader).ToList();
         await cluster.WaitUntilAsync(
             () => others.All(member => Events(member).Any(IsFailover))
+                && (cause == VacancyCause.CrashConfirmed || Events(cluster[Leader]).Any(record => record.Id.Id == 1023))
                 && others.Sum(member => Events(member).Sum(LeadershipsBegun)) == count,
             () => string.Join('\n', members.Select(Describe)));
 
