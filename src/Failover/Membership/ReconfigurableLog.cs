@@ -17,7 +17,6 @@ namespace Failover.Membership;
 /// </summary>
 internal sealed class ReconfigurableLog : IReplicatedLog
 {
-    /// <summary>The minimum interval between requests for a later voter set.</summary>
     private readonly ClusterSettings _settings;
     private readonly CurrentVoters _voters;
     private readonly VoterStore _store;

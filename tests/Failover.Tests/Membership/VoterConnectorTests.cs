@@ -89,7 +89,7 @@ public sealed class VoterConnectorTests
         Assert.Equal("cached", connector.Problem);
 
         static VoterRating RequireFresh(VoterConnection connection) =>
-            connection.IsFreshJoinAddress ? VoterRating.LastResort : throw new IOException("cached");
+            connection.IsFreshJoinAddress ? VoterRating.Fallback : throw new IOException("cached");
     }
 
     [Fact]

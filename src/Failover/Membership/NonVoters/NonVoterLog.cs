@@ -122,6 +122,9 @@ internal sealed class NonVoterLog(
     /// <exception cref="IOException">It must not be followed.</exception>
     private VoterRating Rate(VoterConnection connection) => (IsCurrent: Accepts(connection), connection.Response) switch
     {
+        // A removed voter restarts with a state of any age, which may list this member as a voter of an abandoned history.
+        (true, { IsEmpty: false, IsNonVoter: true }) when _cursor.IsAtStart => VoterRating.Fallback,
+
         // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
         (true, { IsEmpty: false }) => VoterRating.Ready,
         (_, { IsNonVoter: true }) => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),

@@ -15,6 +15,18 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
     private long _index = state?.Index ?? 0;
     private long? _missingSince;
 
+    /// <summary>Whether this member has no state yet, and so cannot recognize an outdated one.</summary>
+    public bool IsAtStart
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _index == 0;
+            }
+        }
+    }
+
     /// <summary>Returns a request for whatever follows this position.</summary>
     public StateQuery CreateQuery(TimeSpan maxWait)
     {
