@@ -1,3 +1,4 @@
+using Failover.Audit;
 using Failover.Membership;
 using Failover.Serialization;
 using Failover.Testing;
@@ -11,6 +12,9 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
 {
     private const int Batch = 1_000;
     private const long Megabyte = 1 << 20;
+
+    /// <summary>The bytes by which the state grows because its indexes and terms get more digits.</summary>
+    private const int MaxCounterGrowth = 100;
 
     [CiFact]
     public Task Ten_thousand_joins_and_leaves_leave_nothing_behind() => ChurnAsync(voters: 1, keys: 10_000);
@@ -38,9 +42,10 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
             after = Measure();
         }
 
-        output.WriteLine($"Bytes of memory, state and directory: {before} before, {after} after");
+        output.WriteLine($"Before: {before}\nAfter: {after}");
         Assert.InRange(after.Memory, 0, maxMemory);
-        Assert.InRange(after.State, 0, before.State * 1.1);
+        Assert.InRange(after.State, 0, before.State + MaxCounterGrowth);
+        Assert.InRange(after.AuditRecords, 0, AuditTrail.Length);
         Assert.InRange(after.Directory, 0, before.Directory + (12 * Megabyte));
 
         async Task RunAsync(int from, int to)
@@ -59,11 +64,20 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
         Task SetAsync(string[] wanted) => Task.WhenAll(
             cluster.Running.Select(member => member.Groups.SetAsync("tenant", wanted, TestContext.Current.CancellationToken))).SoonAsync();
 
-        (long Memory, long State, long Directory) Measure() => (
-            GC.GetTotalMemory(forceFullCollection: true),
-            CoreCodec.Encode(cluster["n1"].Host.Services.GetRequiredService<ClusterFeed>().State).Length,
-            new DirectoryInfo(cluster.DataDirectory("n1")).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length));
+        Footprint Measure()
+        {
+            var state = cluster["n1"].Host.Services.GetRequiredService<ClusterFeed>().State;
+            var files = new DirectoryInfo(cluster.DataDirectory("n1")).EnumerateFiles("*", SearchOption.AllDirectories);
+            return new Footprint(
+                GC.GetTotalMemory(forceFullCollection: true),
+                CoreCodec.Encode(state with { Audit = AuditTrail.Empty }).Length,
+                state.Audit.Records.Count + state.Audit.EarlierDecisions.Count(),
+                files.Sum(file => file.Length));
+        }
     }
+
+    /// <summary>Sizes in bytes. The audit trail is counted in records, because their length depends on which events came last.</summary>
+    private sealed record Footprint(long Memory, long State, int AuditRecords, long Directory);
 
     private sealed class Idle : LeaderService
     {
