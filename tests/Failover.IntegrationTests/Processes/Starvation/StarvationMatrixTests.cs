@@ -17,7 +17,8 @@ public sealed class StarvationMatrixTests
     [CiFact]
     public Task The_main_cells_have_their_documented_outcomes() => RunAsync(StarvationMatrix.Cells.Where(cell => cell.IsDefault));
 
-    [MoreFact]
+    /// <summary>One cell needs two Raft elections within a lease, and on an overloaded machine each takes several attempts.</summary>
+    [IdleFact]
     public Task The_other_cells_have_their_documented_outcomes() => RunAsync(StarvationMatrix.Cells.Where(cell => !cell.IsDefault));
 
     [Fact]

@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace Failover.TestSupport;
 
 /// <summary>
-/// A test of the default timings, which hold only on an otherwise idle machine. <c>.ci/long</c> selects these tests by their trait, and
-/// runs them while no other test project is running.
+/// A test of timings that hold only on an otherwise idle machine. <c>.ci/long</c> selects these tests by their trait, and runs them
+/// while no other test project is running.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class IdleFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
