@@ -251,7 +251,10 @@ public sealed class OperationsTests : IAsyncLifetime
         }
 
         await _cluster.StartAsync();
-        var again = await RequestAsync(open => open.Evidence.Candidates.Count(candidate => candidate.Rank is not null) == 3);
+
+        // The old leader's return revises the request twice: as a candidate, and when the next probe reaches it.
+        var again = await RequestAsync(open => open.Evidence.OldLeaderAddress == Reachability.Answers
+            && open.Evidence.Candidates.Count(candidate => candidate.Rank is not null) == 3);
         Assert.Equal(request.Number, again.Number);
         Assert.Null(StatusOf(MostUpToDate).Leader);
         await DoneAsync(new OperatorCommand.Approve(Election, again.Number, again.Revision, null, false, By("ann")));
