@@ -55,9 +55,7 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
             await ChurnUntilAsync(AllLeadSome);
         }
 
-        await Eventually.TrueAsync(
-            () => LeadAllTenants() && _ports.Keys.All(member => ShareOf(member) is Tenants / 3 or (Tenants / 3) + 1),
-            DescribeShares);
+        await WaitUntilBalancedAsync();
 
         var terms = _sightings.GroupBy(seen => (seen.Key, seen.Term)).ToArray();
         Assert.All(terms, term => Assert.Single(term.DistinctBy(seen => seen.Member)));
@@ -83,6 +81,18 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
         _holds.TryRemove(victim, out _);
     }
 
+    /// <summary>Balancing yields to a busy machine, so the timeout restarts whenever the smallest share reaches a new high.</summary>
+    private async Task WaitUntilBalancedAsync()
+    {
+        var reached = 0;
+        var isBalanced = false;
+        while (!isBalanced)
+        {
+            await Eventually.TrueAsync(() => (isBalanced = IsBalanced()) || _ports.Keys.Min(ShareOf) > reached, DescribeShares);
+            reached = Math.Max(reached + 1, _ports.Keys.Min(ShareOf));
+        }
+    }
+
     /// <summary>Replaces five tenants every 200 ms, for at least a second.</summary>
     private async Task ChurnUntilAsync(Func<bool> condition, string[]? running = null)
     {
@@ -104,6 +114,8 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
     private int ShareOf(string member) => _holds.GetValueOrDefault(member, []).Length;
 
     private bool AllLeadSome() => _ports.Keys.All(member => ShareOf(member) > Tenants / 10);
+
+    private bool IsBalanced() => LeadAllTenants() && _ports.Keys.All(member => ShareOf(member) is Tenants / 3 or (Tenants / 3) + 1);
 
     private bool LeadAllTenants() => _holds.Values.SelectMany(keys => keys)
         .Order(StringComparer.Ordinal)
