@@ -46,6 +46,7 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
         Assert.InRange(after.Memory, 0, maxMemory);
         Assert.InRange(after.State, 0, before.State + MaxCounterGrowth);
         Assert.InRange(after.AuditRecords, 0, AuditTrail.Length);
+        Assert.InRange(after.Results, 0, ClusterState.ResultsLength);
         Assert.InRange(after.Directory, 0, before.Directory + (12 * Megabyte));
 
         async Task RunAsync(int from, int to)
@@ -70,14 +71,18 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
             var files = new DirectoryInfo(cluster.DataDirectory("n1")).EnumerateFiles("*", SearchOption.AllDirectories);
             return new Footprint(
                 GC.GetTotalMemory(forceFullCollection: true),
-                CoreCodec.Encode(state with { Audit = AuditTrail.Empty }).Length,
+                CoreCodec.Encode(state with { Audit = AuditTrail.Empty, ResultOrder = [] }).Length,
                 state.Audit.Records.Count + state.Audit.EarlierDecisions.Count(),
+                state.Results.Count,
                 files.Sum(file => file.Length));
         }
     }
 
-    /// <summary>Sizes in bytes. The audit trail is counted in records, because their length depends on which events came last.</summary>
-    private sealed record Footprint(long Memory, long State, int AuditRecords, long Directory);
+    /// <summary>
+    /// Sizes in bytes. The state's two bounded lists are counted instead: the length of the audit records depends on which events came
+    /// last, and each handover of the balancer leaves a command result.
+    /// </summary>
+    private sealed record Footprint(long Memory, long State, int AuditRecords, int Results, long Directory);
 
     private sealed class Idle : LeaderService
     {
