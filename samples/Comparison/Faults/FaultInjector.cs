@@ -72,8 +72,7 @@ internal sealed class FaultInjector(Column column)
     private async Task KillAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
         column.Log.Add($"{target} was killed");
-        Kill(target);
-        await DelayAsync(duration, cancellationToken);
+        await KeepDownAsync([target], duration, cancellationToken);
     }
 
     private async Task HangAsync(
@@ -184,8 +183,7 @@ internal sealed class FaultInjector(Column column)
     private async Task RestartAllAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         column.Log.Add("All members were killed");
-        Kill(Cluster.Names);
-        await DelayAsync(duration, cancellationToken);
+        await KeepDownAsync(Cluster.Names, duration, cancellationToken);
     }
 
     /// <summary>Restarts only one member at first, to show that a majority is enough.</summary>
@@ -193,8 +191,7 @@ internal sealed class FaultInjector(Column column)
     {
         string[] others = [.. Cluster.Names.Where(name => name != leader)];
         column.Log.Add($"{string.Join(" and ", others)} were killed");
-        Kill(others);
-        await Task.WhenAll(others.Select(name => Cluster.Member(name).Exited).Append(DelayAsync(duration, cancellationToken)));
+        await KeepDownAsync(others, duration, cancellationToken);
         Restart(others[0]);
 
         var deadline = BootClock.NowNanoseconds + RecoveryTimeout.TotalNanoseconds;
@@ -211,13 +208,16 @@ internal sealed class FaultInjector(Column column)
         column.Log.Add($"{name} was restarted");
     }
 
-    private void Kill(params IEnumerable<string> names)
+    /// <summary>Kills members. Waits for their exit even if the fault ends early, because only an exited member is restarted.</summary>
+    private Task KeepDownAsync(IReadOnlyList<string> names, TimeSpan duration, CancellationToken cancellationToken)
     {
         foreach (var name in names)
         {
             column.Note(name, "down");
             Cluster.Member(name).Send(ProcessSignal.Kill);
         }
+
+        return Task.WhenAll(names.Select(name => Cluster.Member(name).Exited).Append(DelayAsync(duration, cancellationToken)));
     }
 
     /// <summary>Restores all links and resumes or restarts all members. Safe to call at any time.</summary>

@@ -21,6 +21,27 @@ public sealed class ColumnTests
         Assert.Contains("Failover:LeaseDuration", error.Message, StringComparison.Ordinal);
     }
 
+    /// <summary>A user can end a fault as soon as one cluster shows it, which may be before it has begun in another.</summary>
+    [CiFact]
+    public async Task Killed_members_are_restarted_even_if_the_fault_ends_at_once()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 1, HashRounds: 1));
+        await column.StartAsync(TimeSpan.FromMinutes(2), cancellation);
+        foreach (var (kind, killed) in new[] { (FaultKind.KillLeader, 1), (FaultKind.LoseMajority, 2), (FaultKind.RestartAll, 3) })
+        {
+            var before = column.Cluster.Names.Select(column.Cluster.Member).ToArray();
+
+            await column.Faults.ApplyAsync(kind, TimeSpan.FromMinutes(5), endEarly: Task.CompletedTask, cancellation);
+
+            Assert.Equal(killed, column.Cluster.Names.Select(column.Cluster.Member).Except(before).Count());
+        }
+
+        await Eventually.TrueAsync(
+            () => column.Leader?.Instance is { } leader && leader == column.Instance(leader.Member) && column.State.IsHealthy,
+            () => column.State.Problem);
+    }
+
     [IdleFact]
     public Task A_leader_that_is_frozen_before_a_write_can_write_late() => FreezeTenTimesAsync(isInWrite: false);
 
