@@ -47,6 +47,13 @@ internal sealed class RecoverCommand : CliCommand
             $"It continues from entry {Words.Number(found.LastIndex)}",
             found.LastRecordAt is { } at ? $", whose last audit record is from {Words.Time(at)}" : "",
             ". Changes that only the others have are lost: possibly the last promotions, approvals and audit records.");
+        if (found.IsRemoved)
+        {
+            call.Printer.Note(Piece.Warning(
+                $"{found.Member} was removed from the voter set, so every change since its removal is lost. " +
+                "If the directory of a current voter has survived, recover that one instead."));
+        }
+
         if (others.Length > 0)
         {
             call.Printer.Note(Piece.Warning(

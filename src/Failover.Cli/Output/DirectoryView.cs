@@ -86,11 +86,6 @@ internal static class DirectoryView
 
     private static void PrintNotices(Printer printer, DirectoryReport found)
     {
-        if (found.IsRemoved)
-        {
-            printer.Line("  This member was removed from the voter set, and starts as a non-voting member. Its log is no longer updated.");
-        }
-
         if (found.Recover is { } reason)
         {
             printer.Line(Piece.Warning(
@@ -109,7 +104,12 @@ internal static class DirectoryView
             printer.Line(Piece.Warning("  The file 'rejoin' allows this member to rejoin with incomplete Raft state at its next start."));
         }
 
-        if (found.ProposedVoters is { } proposed)
+        // A removed member does not start with the voters in its log, so the progress of their last change is irrelevant.
+        if (found.IsRemoved)
+        {
+            printer.Line("  This member was removed from the voter set, and starts as a non-voting member. Its log is no longer updated.");
+        }
+        else if (found.ProposedVoters is { } proposed)
         {
             printer.Line(Piece.Warning(
                 $"  The log has a change to the voters {string.Join(", ", proposed)} that is not known to be committed. "
@@ -152,14 +152,15 @@ internal static class DirectoryView
             return;
         }
 
-        var stopped = found
-            .Where(report => report is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false, IsAbandoned: false })
-            .ToArray();
-        if (stopped.Length == 0)
+        if (found.Where(report => report is { Condition: DirectoryCondition.Usable, IsAbandoned: false }).ToArray() is [_, ..] stopped)
         {
-            return;
+            AdviseOnRecovery(printer, stopped);
         }
+    }
 
+    /// <summary>Compares all directories, because one that needs no recovery can still make the others outdated.</summary>
+    private static void AdviseOnRecovery(Printer printer, DirectoryReport[] stopped)
+    {
         if (stopped.Select(report => report.Cluster).Distinct().Count() > 1
             || stopped.Select(report => ClusterHistory.Of(report.Origin)?.Root).OfType<long>().Distinct().Count() > 1)
         {
@@ -168,13 +169,28 @@ internal static class DirectoryView
         }
 
         // Compare logs as Raft does: the one with the later term contains all earlier committed entries.
-        var newest = stopped.MaxBy(report => (report.TermFloor, report.List, report.LastRaftTerm, report.LastIndex))!;
+        // Among equal logs, prefer the one that an operator has already chosen.
+        var newest = stopped.MaxBy(report =>
+            (report.TermFloor, report.List, report.LastRaftTerm, report.LastIndex, report.Recover is not null))!;
         if (stopped.Length > 1)
         {
             printer.Line($"{newest.Member} has the most up-to-date log: {newest.Directory}");
         }
 
-        printer.Line("Start the members. Only if a majority is permanently lost, make this member the only voter:");
-        printer.Line("  ", Piece.Command($"failover recover {ShellWords.Quote(newest.Directory)} --reason TEXT"));
+        if (stopped.FirstOrDefault(report => report.Recover is not null && !ReferenceEquals(report, newest)) is { } other)
+        {
+            printer.Line(Piece.Warning(
+                $"{other.Directory} is marked for recovery. To continue from {newest.Member} instead, first delete the file " +
+                Path.Combine(other.Directory, "recover")));
+        }
+        else if (newest is { Recover: null, IsOnlyVoter: true })
+        {
+            printer.Line($"Start {newest.Member}. It is the only voter, and needs no recovery.");
+        }
+        else if (newest.Recover is null)
+        {
+            printer.Line("Start the members. Only if a majority is permanently lost, make this member the only voter:");
+            printer.Line("  ", Piece.Command($"failover recover {ShellWords.Quote(newest.Directory)} --reason TEXT"));
+        }
     }
 }

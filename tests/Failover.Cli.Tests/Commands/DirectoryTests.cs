@@ -1,5 +1,8 @@
 using System.IO.Compression;
 using System.Text.Json;
+using Failover.Cli.Output;
+using Failover.Membership;
+using Failover.Storage;
 
 namespace Failover.Cli.Tests.Commands;
 
@@ -63,6 +66,67 @@ public sealed class DirectoryTests : IDisposable
         tool = new Tool();
         Assert.Equal(0, await tool.RunAsync("doctor", First, _root.PathOf("n2"), _root.PathOf("n3")));
         Assert.Contains($"{furthest.GetProperty("member")} has the most up-to-date log:", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("n2")]
+    public async Task No_second_recovery_is_suggested_while_a_directory_is_marked(string marked)
+    {
+        Assert.Equal(0, await new Tool().RunAsync("recover", _root.PathOf(marked), "--reason", "fire", "--yes"));
+        var tool = new Tool();
+
+        Assert.Equal(0, await tool.RunAsync("doctor", First, _root.PathOf("n2")));
+
+        Assert.Contains("has the most up-to-date log:", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("failover recover", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_recovered_only_voter_outranks_a_directory_of_the_earlier_history()
+    {
+        var earlier = await ExamineAsync(First);
+        var recovered = earlier with { Directory = "recovered", Member = "n2", Voters = ["n2"], List = 2, TermFloor = 1_000_000 };
+
+        var text = Print(earlier, recovered);
+
+        Assert.Contains("n2 has the most up-to-date log: recovered", text, StringComparison.Ordinal);
+        Assert.Contains("Start n2. It is the only voter, and needs no recovery.", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("failover recover", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0, "n1 has the most up-to-date log", false)]
+    [InlineData(1, "n2 has the most up-to-date log", true)]
+    public async Task A_marked_directory_is_questioned_only_if_it_is_behind(int entriesBehind, string verdict, bool isQuestioned)
+    {
+        var marked = await ExamineAsync(First) with { Recover = "fire" };
+        var other = marked with { Directory = "other", Member = "n2", Recover = null, LastIndex = marked.LastIndex + entriesBehind };
+
+        var text = Print(other, marked);
+
+        Assert.Contains(verdict, text, StringComparison.Ordinal);
+        Assert.Equal(isQuestioned, text.Contains($"first delete the file {Order}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_removed_member_is_not_described_as_starting_with_its_old_voters()
+    {
+        var text = Print(await ExamineAsync(First) with { IsRemoved = true, ProposedVoters = ["n2", "n3"] });
+
+        Assert.Contains("starts as a non-voting member", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("starts with the voters", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Recovering_a_removed_member_warns_of_its_outdated_log()
+    {
+        await File.WriteAllTextAsync(new DirectoryFiles(First).Removed, "", TestContext.Current.CancellationToken);
+        var tool = new Tool();
+
+        Assert.Equal(0, await tool.RunAsync("recover", First, "--reason", "fire", "--dry-run"));
+
+        Assert.Contains("n1 was removed from the voter set", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -177,5 +241,15 @@ public sealed class DirectoryTests : IDisposable
         }
 
         Assert.False(File.Exists(Order));
+    }
+
+    private static Task<DirectoryReport> ExamineAsync(string directory) =>
+        DirectoryExamination.ReadAsync(directory, TimeProvider.System, TestContext.Current.CancellationToken);
+
+    private static string Print(params DirectoryReport[] reports)
+    {
+        var tool = new Tool();
+        DirectoryView.Print(new Printer(tool.Host(), isJson: false), reports, tool.Clock);
+        return tool.Out.Text;
     }
 }
