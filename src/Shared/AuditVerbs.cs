@@ -12,6 +12,7 @@ internal static class AuditVerbs
     public const string HandOverBegan = "hand-over-began";
     public const string HandOverAborted = "hand-over-aborted";
     public const string ElectionRemoved = "election-removed";
+    public const string SessionClosed = "session-closed";
 
     /// <summary>The first record of a recovered history.</summary>
     public const string Recovered = "recovered";

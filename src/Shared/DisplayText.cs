@@ -62,6 +62,9 @@ internal static class DisplayText
         string?[] why = record.Cause switch
         {
             null => [reason],
+
+            // The texts of these causes speak of a leader, but any member's session can close.
+            VacancyCause.Goodbye or VacancyCause.SessionReplaced when record.Verb == AuditVerbs.SessionClosed => [reason],
             VacancyCause.ServiceFailed when NamesService(reason) => [reason],
             VacancyCause.Operator when !isOperators && IsSessionEnd(record.Reason) => [VacancyText.Of(VacancyCause.Operator)],
             { } cause when record.Verb == AuditVerbs.Promoted => [VacancyText.Before(cause, record.VacantMs), reason],

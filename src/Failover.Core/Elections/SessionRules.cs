@@ -130,7 +130,7 @@ internal static class SessionRules
         cause = session.Deposed is null ? cause : VacancyCause.Operator;
         transition.Set(transition.Member(session.Id.Member) with { Session = null });
         transition.Emit(new ClusterEvent.SessionClosed(session, cause, reason));
-        transition.Audit("session-closed", member: session.Id.ToString(), cause: cause, reason: reason);
+        transition.Audit(AuditVerbs.SessionClosed, member: session.Id.ToString(), cause: cause, reason: reason);
         foreach (var election in transition.State.Elections.Values.Where(election => election.Leader == session.Id))
         {
             ElectionRules.Vacate(transition, election with { DetectionMs = detectionMs }, cause, reason);

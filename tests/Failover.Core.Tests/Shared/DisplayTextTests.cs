@@ -75,6 +75,16 @@ public sealed class DisplayTextTests
         Assert.Equal(("a#2 opened", "removed by an operator"), (vacated.Reason, DisplayText.Explanation(vacated)));
     }
 
+    [Fact]
+    public void The_closed_session_of_a_standby_is_not_attributed_to_a_leader()
+    {
+        var log = ThreeCandidates().Lead("a").Apply(
+            new Command.CloseSession(Id("b"), VacancyCause.Goodbye, "the member shut down"), new Command.OpenSession(Session("c", 2)));
+
+        var closed = log.State.Audit.Records.Where(record => record.Verb == "session-closed");
+        Assert.Equal(["the member shut down", "c started a new session"], closed.Select(DisplayText.Explanation));
+    }
+
     [Theory]
     [InlineData(0.42, "0.4 ms")]
     [InlineData(999.7, "1 s")]
