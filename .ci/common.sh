@@ -128,12 +128,17 @@ count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null |
 finish() {
   local passed failed skipped hung
   passed=$(count succeeded) failed=$(count failed) skipped=$(count skipped)
-  if [ -z "$passed" ]; then
+
+  # The log exists only if "dotnet test" ran, which the native and Wine steps of .ci/long do not use.
+  if [ -z "$passed" ] && [ -e "$scratch/log" ]; then
     echo "no test results were found"
-    passed=0 failed=1
+    failed=1
   fi
 
-  passed=$((passed + wine_passed)) failed=$((failed + wine_failed)) skipped=$((${skipped:-0} + wine_skipped))
+  passed=$((${passed:-0} + wine_passed)) failed=$((${failed:-0} + wine_failed)) skipped=$((${skipped:-0} + wine_skipped))
+
+  # A failed build must not end with "0 failed".
+  if ((status != 0 && passed + failed == 0)); then failed=1; fi
 
   # The test summary counts only tests that ended.
   if hung=$(cat "$scratch"/results/*_hang.log 2>/dev/null); then
