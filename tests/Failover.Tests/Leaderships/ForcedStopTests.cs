@@ -56,8 +56,11 @@ public sealed class ForcedStopTests
         await _progress.Started.Task.SoonAsync();
 
         lease.End("expired");
+
+        // StoppingAsync starts a timer of the same length, so the clock must not advance until StopAsync has been called.
+        var forced = await _progress.Stopping.Task.SoonAsync();
         await harness.Time.PassAsync(ForcedStop.GracePeriod);
-        await (await _progress.Stopping.Task.SoonAsync()).CancelledAsync();
+        await forced.CancelledAsync();
 
         var stuck = harness.Logs.WaitForAsync(1205);
         await harness.Time.DoneAsync(stuck, TimeSpan.FromSeconds(1));
