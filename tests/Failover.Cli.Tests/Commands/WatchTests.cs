@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Cli.Tests.Commands;
 
@@ -108,7 +107,8 @@ public sealed class WatchTests
         var cluster = new FakeCluster(records: 3);
         await using var silent = await FakeMember.StartAsync(cluster);
         await using var second = await FakeMember.StartAsync(cluster);
-        var clock = new FakeTimeProvider(FakeCluster.Now);
+        var clock = new ManualTime();
+        clock.SetUtcNow(FakeCluster.Now);
         var tool = new Tool(silent, second) { Clock = clock };
         using var stop = new CancellationTokenSource();
         var run = tool.RunUntilAsync(stop.Token, "watch");
@@ -116,15 +116,9 @@ public sealed class WatchTests
         await silent.Events.SendAsync(cluster.Status);
         await tool.Out.WaitForAsync("MEMBER");
 
-        // The timer of the read is set after the line was written, so one step may come too early.
-        var there = NextAsync(second);
-        while (!there.IsCompleted)
-        {
-            clock.Advance(TimeSpan.FromSeconds(31));
-            await Task.WhenAny(there, Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken));
-        }
+        await clock.PassAsync(TimeSpan.FromSeconds(30));
 
-        Assert.Equal("3", await there);
+        Assert.Equal("3", await NextAsync(second));
         await tool.Error.WaitForAsync("no data received for 30 s; reconnecting to");
         await stop.CancelAsync();
         Assert.Equal(130, await run);

@@ -5,7 +5,6 @@ using System.Text.Json;
 using Failover.Administration;
 using Failover.Diagnostics;
 using Failover.Testing;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Administration;
 
@@ -82,7 +81,7 @@ public sealed class WebhookReceiverTests
         await using var server = new CannedServer(null, "429 Busy\r\nRetry-After: 30\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", Taken, Taken);
         var options = new FailoverOptions();
         options.Alerts.Webhook = $"http://{server.Authority}/hook";
-        var time = new FakeTimeProvider();
+        var time = new ManualTime();
         using var log = new LogRecorder();
         using var metrics = new FailoverMetrics(() => null);
         using var receivers = new AlertReceivers(Microsoft.Extensions.Options.Options.Create(options), metrics, time);
@@ -96,14 +95,10 @@ public sealed class WebhookReceiverTests
         await log.WaitForAsync(1531);
         Assert.Equal(1531, log.Entries[0].Id);
 
-        // The retry delay starts shortly after the message.
-        while (!server.HasReceived)
-        {
-            time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancelled);
-        }
+        await time.WaitForTimerAsync(TimeSpan.FromSeconds(30));
+        Assert.False(server.HasReceived);
+        time.Advance(TimeSpan.FromSeconds(30));
 
-        Assert.True(time.GetUtcNow() - time.Start >= TimeSpan.FromSeconds(30));
         Assert.Contains("Nobody leads", await server.NextAsync(), StringComparison.Ordinal);
         Assert.Contains("over", await server.NextAsync(), StringComparison.Ordinal);
         await stopping.CancelAsync();

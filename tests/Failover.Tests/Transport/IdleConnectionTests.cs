@@ -43,7 +43,7 @@ public sealed class IdleConnectionTests
     [Fact]
     public async Task The_idle_connection_is_replaced_before_a_firewall_drops_it_without_signalling_a_crash()
     {
-        var clock = new SteppedClock();
+        var clock = new ManualTime();
         await using var cluster = new PortCluster(timeProvider: clock);
         var (a, b) = (await cluster.StartAsync("a"), await cluster.StartAsync("b"));
         var hasEnded = false;
@@ -72,7 +72,7 @@ public sealed class IdleConnectionTests
     public async Task Replacing_the_idle_connection_throws_on_neither_side(bool isEncrypted)
     {
         var isThisTest = new AsyncLocal<bool> { Value = true };
-        var clock = new SteppedClock();
+        var clock = new ManualTime();
         await using var cluster = new PortCluster(timeProvider: clock);
         Func<ClusterPortOptions, ClusterPortOptions>? change = isEncrypted ? options => options with { Security = Secure(options) } : null;
         var (a, b) = (await cluster.StartAsync("a", change), await cluster.StartAsync("b", change));
