@@ -2,7 +2,6 @@ using System.Data.Common;
 using Failover;
 using Failover.Testing;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Time.Testing;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
@@ -13,9 +12,8 @@ public sealed class NightlyJobTests : IDisposable
     private static readonly Type Job = new DocsPage("docs/guides/scheduled-jobs.md").Load("DailyReport");
 
     private readonly TempDirectory _folder = new();
-    private readonly FakeTimeProvider _clock = new();
+    private readonly ManualTime _clock = new();
     private readonly SqliteSource _database;
-    private readonly CancellationTokenSource _patience = new(TimeSpan.FromMinutes(5));
 
     public NightlyJobTests()
     {
@@ -45,9 +43,9 @@ public sealed class NightlyJobTests : IDisposable
             // Another leads each time, and each is a process of its own.
             var election = Elect(term);
             var running = election.RunAsync(CreateJob());
-            for (var looks = 0; looks < 20; looks++)
+            for (var checks = 0; checks < 20; checks++)
             {
-                await LookAsync();
+                await CheckAsync();
             }
 
             election.Revoke();
@@ -69,8 +67,8 @@ public sealed class NightlyJobTests : IDisposable
         _database.HalfWay = () => { };
         var second = Elect(2);
         var running = second.RunAsync(CreateJob());
-        await LookAsync();
-        await LookAsync();
+        await CheckAsync();
+        await CheckAsync();
         second.Revoke();
         await running;
 
@@ -84,7 +82,7 @@ public sealed class NightlyJobTests : IDisposable
         _clock.SetUtcNow(new DateTimeOffset(2026, 12, 1, 4, 0, 0, TimeSpan.Zero));
         var second = Elect(2);
         var running = second.RunAsync(CreateJob());
-        await LookAsync();
+        await CheckAsync();
         _clock.Advance(TimeSpan.FromDays(1));
 
         await Assert.ThrowsAsync<Failover.Fencing.StaleTermException>(() => Elect(1).RunAsync(CreateJob()));
@@ -95,7 +93,6 @@ public sealed class NightlyJobTests : IDisposable
     public void Dispose()
     {
         _database.Dispose();
-        _patience.Dispose();
         _folder.Dispose();
     }
 
@@ -117,15 +114,11 @@ public sealed class NightlyJobTests : IDisposable
 
     private LeaderService CreateJob() => (LeaderService)Activator.CreateInstance(Job, _database, _clock)!;
 
-    /// <summary>Lets time pass until the job has looked once more.</summary>
-    private async Task LookAsync()
+    /// <summary>Waits until the job has finished a check, and starts its next one.</summary>
+    private async Task CheckAsync()
     {
-        var before = _database.Closed;
-        while (_database.Closed == before)
-        {
-            _clock.Advance(TimeSpan.FromMinutes(3));
-            await Task.Delay(TimeSpan.FromMilliseconds(1), TimeProvider.System, _patience.Token);
-        }
+        await _clock.WaitForTimerAsync(TimeSpan.FromMinutes(1));
+        _clock.Advance(TimeSpan.FromMinutes(3));
     }
 
     private List<string> Reports()
@@ -144,11 +137,7 @@ public sealed class NightlyJobTests : IDisposable
     /// <summary>Calls the test in the middle of the job's transaction.</summary>
     private sealed class SqliteSource(string connectionString) : DbDataSource
     {
-        private int _closed;
-
         public Action HalfWay { get; set; } = () => { };
-
-        public int Closed => Volatile.Read(ref _closed);
 
         public override string ConnectionString => connectionString;
 
@@ -164,10 +153,6 @@ public sealed class NightlyJobTests : IDisposable
                         HalfWay();
                         return 0;
                     });
-                }
-                else if (change.CurrentState == System.Data.ConnectionState.Closed)
-                {
-                    Interlocked.Increment(ref _closed);
                 }
             };
             return connection;
