@@ -79,6 +79,35 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
     }
 
     [Fact]
+    public async Task A_term_after_a_recovery_stays_on_one_line_and_shows_its_last_digit()
+    {
+        await using var view = await chromium.OpenAsync();
+        await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
+        {
+            var response = await route.FetchAsync();
+            var body = Regex.Replace(await response.TextAsync(), "\"term\":\\d+", "\"term\":1798567429715683");
+            await route.FulfillAsync(new RouteFulfillOptions { ContentType = "application/json", Body = body });
+        });
+        await view.GoAsync(_cluster.Address("n1"));
+
+        var term = view.Page.Locator("tbody.election .summary .term");
+        await Expect(term).ToHaveAttributeAsync("title", "Term 1798567429715683");
+        var isReadable = await term.EvaluateAsync<bool>(
+            """
+            cell => {
+              const range = document.createRange();
+              range.selectNodeContents(cell);
+              const lines = new Set([...range.getClientRects()].map(part => part.top));
+              return lines.size === 1 && range.getBoundingClientRect().right <= cell.getBoundingClientRect().right;
+            }
+            """);
+        await view.ScreenshotAsync("long-term");
+        Assert.True(isReadable);
+        await view.Page.UnrouteAllAsync(new PageUnrouteAllOptions { Behavior = UnrouteBehavior.Wait });
+        view.AssertClean();
+    }
+
+    [Fact]
     public async Task Everything_can_be_done_with_the_keyboard()
     {
         await using var view = await chromium.OpenAsync();

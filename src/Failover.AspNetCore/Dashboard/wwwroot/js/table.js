@@ -51,7 +51,7 @@ function electionRows(row, status, { isOpen, selection, times }, canSelect) {
       nameCell(displayName(row.name), Boolean(details)),
       cell('state', stateBadge(stateOf(row))),
       cell('leader', leaderOf(row, status.outage)),
-      cell('term', figure(row.term)),
+      h('td', { class: 'term', title: `Term ${row.term}` }, figure(row.term)),
       cell('duration', status.outage ? '–' : h('time', { datetime: row.since, title: `Since ${timeOf(row.since)}` }, lasting(row.since))),
       cell('policy', bdi(row.policy.name)),
       cell('timeline', sparkline(row, times)),
