@@ -3,6 +3,7 @@ using Failover.Configuration;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Configuration.Json;
@@ -101,7 +102,7 @@ internal sealed class VoterHost : IAsyncDisposable
         _ = _app.Services.GetRequiredService<IOptions<FailoverOptions>>().Value;
         try
         {
-            await _app.StartAsync(cancellationToken);
+            await StartHostAsync(cancellationToken);
             _isStarted = true;
         }
         catch (OperationCanceledException) when (_app.Lifetime.ApplicationStopping.IsCancellationRequested)
@@ -130,6 +131,21 @@ internal sealed class VoterHost : IAsyncDisposable
     public Task WaitAsync(CancellationToken cancellationToken) => _app.WaitForShutdownAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    private async Task StartHostAsync(CancellationToken cancellationToken)
+    {
+        var server = _app.Services.GetRequiredService<IServer>();
+        try
+        {
+            await _app.StartAsync(cancellationToken);
+        }
+        catch
+        {
+            // A failed start leaves the server listening. Each request would log an error once the services have been disposed.
+            await server.StopAsync(new CancellationToken(canceled: true));
+            throw;
+        }
+    }
 
     private static string[] FindPolicies(ConfigurationManager configuration) =>
     [

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
+using Failover.Cli.Serving;
 using Failover.Testing;
 
 namespace Failover.Cli.Tests.Commands;
@@ -23,6 +25,32 @@ public sealed class ServeTests : ProcessTests
     {
         _port.Dispose();
         _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task A_failed_start_stops_the_HTTP_server_before_the_services_are_disposed()
+    {
+        using var occupant = new TcpListener(IPAddress.Loopback, 0);
+        occupant.Start();
+        await using var host = new VoterHost(new ServeOptions
+        {
+            Member = "n1",
+            Members = [KeyValuePair.Create("n1", $"{occupant.LocalEndpoint}")],
+            DataDirectory = _folder.PathOf("data"),
+            Urls = [$"http://127.0.0.1:{_port.Number}"],
+            Settings = [Silence],
+            AllowsAnonymous = true,
+        });
+
+        await Assert.ThrowsAsync<SocketException>(() => host.StartAsync(Cancelled));
+
+        // A process that another test is just starting may hold a copy of the socket for a moment.
+        await Eventually.TrueAsync("the HTTP port still accepts connections", async () =>
+        {
+            using var client = new TcpClient();
+            return await Record.ExceptionAsync(() => client.ConnectAsync(IPAddress.Loopback, _port.Number, Cancelled).AsTask())
+                is SocketException;
+        });
     }
 
     [Theory]
