@@ -152,10 +152,20 @@ internal static class DirectoryView
             return;
         }
 
-        if (found.Where(report => report is { Condition: DirectoryCondition.Usable, IsAbandoned: false }).ToArray() is [_, ..] stopped)
+        var stopped = found.Where(report => report is { Condition: DirectoryCondition.Usable, IsAbandoned: false }).ToArray();
+        if (stopped.Length == 0)
         {
-            AdviseOnRecovery(printer, stopped);
+            return;
         }
+
+        // A mistyped path or a missing permission must not make an outdated directory look like the best one.
+        foreach (var omitted in found.Where(report => !report.IsUsable))
+        {
+            printer.Line(Piece.Warning(
+                $"{omitted.Directory} was not compared. A recovery from another directory discards any changes that only it has."));
+        }
+
+        AdviseOnRecovery(printer, stopped);
     }
 
     /// <summary>Compares all directories, because one that needs no recovery can still make the others outdated.</summary>

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Failover.Cli.Output;
 using Failover.Membership;
 using Failover.Storage;
@@ -127,6 +128,19 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(0, await tool.RunAsync("recover", First, "--reason", "fire", "--dry-run"));
 
         Assert.Contains("n1 was removed from the voter set", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n2")]
+    [InlineData("mistyped")]
+    public async Task A_directory_that_could_not_be_compared_is_named_before_a_recovery_is_suggested(string name)
+    {
+        File.Delete(Path.Combine(_root.PathOf("n2"), "progress"));
+        var tool = new Tool();
+
+        Assert.Equal(1, await tool.RunAsync("doctor", First, _root.PathOf(name)));
+
+        Assert.Matches($"(?s){Regex.Escape(_root.PathOf(name))} was not compared.*failover recover", tool.Out.Text);
     }
 
     [Fact]
