@@ -48,9 +48,9 @@ internal sealed class ChangeOptions
 
         if (NeedsConfirmation(call) && (call.IsJson || !call.Host.CanPrompt))
         {
-            var why = call.IsJson ? "--output json disables the prompt" : "there is no terminal to confirm it";
+            var why = call.IsJson ? "--output json disables the prompt" : "there is no terminal";
             throw CliException.Usage(
-                $"{_command.Name} cannot be undone, and {why}. Nothing was done.",
+                $"{_command.Name} needs a confirmation, but {why}. Nothing was done.",
                 "Add --yes to skip the confirmation, or --dry-run to see what would happen:",
                 $"{call.Repeat()} --yes");
         }
