@@ -18,6 +18,9 @@ public sealed class ElectionTraceTests
         var term = second.Log.RaftTerm + 1;
         await cluster.StopAsync("m1");
 
+        // While its link is still open, a stopped voter is logged as not responding instead of unreachable.
+        await Eventually.TrueAsync(() => second.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
+
         third.Log.ReplaceCoordinator("m1", raftTerm: null, rank: 1);
         second.Log.ReplaceCoordinator("m1", raftTerm: null, rank: 0);
         await cluster.CoordinatorAsync();
@@ -164,7 +167,9 @@ public sealed class ElectionTraceTests
     {
         FakeLogRecord? found = null;
         await Eventually.TrueAsync(
-            () => (found = member.Logger.Collector.GetSnapshot().FirstOrDefault(record => Has(record, eventId, properties))) is not null);
+            () => (found = member.Logger.Collector.GetSnapshot().FirstOrDefault(record => Has(record, eventId, properties))) is not null,
+            () => $"{member.Name} logged no event {eventId} with {string.Join(", ", properties)}:\n"
+                + string.Join('\n', member.Logger.Collector.GetSnapshot()));
         return found!;
     }
 
