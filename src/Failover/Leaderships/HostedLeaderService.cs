@@ -80,6 +80,9 @@ internal sealed class HostedLeaderService<TService>(TService service, ForcedStop
         if (ended != untilLost)
         {
             await ended.ConfigureAwait(false); // Propagate a failure, so it is handled as for any leader service.
+
+            // As in a host, a service outlives its ExecuteAsync, which may only have subscribed to a queue.
+            await untilLost.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -65,6 +65,24 @@ public sealed class HostedLeaderServiceTests
         await _calls.ExpectAsync(["Starting", .. Stops]);
     }
 
+    [Fact]
+    public async Task A_background_service_that_returns_lives_until_a_stop_is_requested()
+    {
+        await using var harness = Harness.Create(builder => builder.AddLeaderHostedService<Subscriber>(Harness.Election));
+        harness.Elect(term: 1);
+        Assert.Equal("subscribe", await harness.Script.NextAsync());
+
+        // No signal marks a stop that does not happen.
+        await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, TestContext.Current.CancellationToken);
+        harness.Script.Note("drain");
+        harness.Orders.OnReleaseRequested(1, "drain");
+
+        Assert.Equal("drain", await harness.Script.NextAsync());
+        Assert.Equal("unsubscribe", await harness.Script.NextAsync());
+        Assert.Equal("released orders 1", await harness.Driver.NextAsync());
+        Assert.Empty(harness.Logs.Of(1210));
+    }
+
     private Harness CreateHarness() => Harness.Create(builder =>
     {
         builder.Services.AddSingleton(_calls);
@@ -101,6 +119,21 @@ public sealed class HostedLeaderServiceTests
             {
                 throw new InvalidOperationException($"{method} failed");
             }
+        }
+    }
+
+    private sealed class Subscriber(ServiceScript script) : BackgroundService
+    {
+        public override void Dispose()
+        {
+            script.Note("unsubscribe");
+            base.Dispose();
+        }
+
+        protected override Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            script.Note("subscribe");
+            return Task.CompletedTask;
         }
     }
 
