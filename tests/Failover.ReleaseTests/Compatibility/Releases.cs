@@ -18,7 +18,10 @@ internal static class Releases
     /// <summary>Release 1.1, the first with data format 4.</summary>
     public const string Fifth = "bb6132b259270dec8bf2c1ca9b3e1cc1a1e704bb";
 
-    /// <summary>Release 1.2. It is the baseline of package validation.</summary>
-    public const string Latest = "cbd596e6fb1414010895eaebe60cd3e243d5baae";
-    public const string LatestVersion = "1.2.0";
+    /// <summary>Release 1.2.</summary>
+    public const string Sixth = "cbd596e6fb1414010895eaebe60cd3e243d5baae";
+
+    /// <summary>Release 1.3. It is the baseline of package validation.</summary>
+    public const string Latest = "ce03710471ce02357a2dfa25e05ff24f69b7760e";
+    public const string LatestVersion = "1.3.0";
 }
