@@ -22,9 +22,8 @@ internal static class RaftPageFiles
         Complete(Path.Combine(raftPath, "metadata"), MetadataPageLength);
     }
 
-    /// <summary>Returns the numbers of the newest pages. When they change, the directories need a flush.</summary>
-    public static (long Data, long Metadata) Newest(string raftPath) =>
-        (Newest(raftPath, "data"), Newest(raftPath, "metadata"));
+    /// <summary>Lists the existing pages.</summary>
+    public static RaftPages List(string raftPath) => new(List(raftPath, "data"), List(raftPath, "metadata"));
 
     /// <summary>Makes the names of the page files durable.</summary>
     public static void FlushNames(string raftPath)
@@ -34,14 +33,14 @@ internal static class RaftPageFiles
     }
 
     /// <summary>
-    /// Waits until no other program, such as a backup, blocks writing to these pages. DotNext opens a page for every flush, and fails
+    /// Waits until no other program, such as a backup, blocks writing to the last pages. DotNext opens a page for every flush, and fails
     /// permanently if that is denied. Call this only while DotNext is not flushing, or it would be denied because of this call.
     /// </summary>
     /// <exception cref="IOException">A page is still in use after two seconds.</exception>
-    public static void WaitUntilWritable(string raftPath, (long Data, long Metadata) pages)
+    public static void WaitUntilWritable(string raftPath, RaftPages pages)
     {
-        WaitUntilWritable(raftPath, "data", pages.Data);
-        WaitUntilWritable(raftPath, "metadata", pages.Metadata);
+        WaitUntilWritable(raftPath, "data", pages.Data.DefaultIfEmpty(-1).Max());
+        WaitUntilWritable(raftPath, "metadata", pages.Metadata.DefaultIfEmpty(-1).Max());
     }
 
     private static void WaitUntilWritable(string raftPath, string directory, long page)
@@ -69,8 +68,8 @@ internal static class RaftPageFiles
         }
     }
 
-    private static long Newest(string raftPath, string directory) =>
-        new FileSystemEnumerable<long>(Path.Combine(raftPath, directory), NumberOf, Everything).DefaultIfEmpty(-1).Max();
+    private static HashSet<long> List(string raftPath, string directory) =>
+        [.. new FileSystemEnumerable<long>(Path.Combine(raftPath, directory), NumberOf, Everything)];
 
     private static long NumberOf(ref FileSystemEntry file) =>
         long.TryParse(file.FileName, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;

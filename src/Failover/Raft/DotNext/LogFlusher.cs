@@ -21,7 +21,7 @@ internal sealed class LogFlusher(
     Action<Exception> fail)
 {
     private readonly AsyncLock _turn = AsyncLock.Semaphore(1, 1);
-    private (long Data, long Metadata) _durablePages = (-1, -1);
+    private RaftPages? _durablePages;
     private bool _isClosed;
 
     /// <summary>Tracks the pending write.</summary>
@@ -101,7 +101,7 @@ internal sealed class LogFlusher(
     {
         if (DurableIndex >= log.LastEntryIndex)
         {
-            var pages = _durablePages is (-1, -1) ? RaftPageFiles.Newest(directory.RaftPath) : _durablePages;
+            var pages = _durablePages ?? RaftPageFiles.List(directory.RaftPath);
             RaftPageFiles.WaitUntilWritable(directory.RaftPath, pages);
         }
 
@@ -140,12 +140,13 @@ internal sealed class LogFlusher(
         using var watched = directory.Disk.Begin();
         await log.FlushAsync(CancellationToken.None).ConfigureAwait(false);
         directory.Disk.OnLogFlushed();
-        var pages = RaftPageFiles.Newest(directory.RaftPath);
-        if (pages != _durablePages)
+        var pages = RaftPageFiles.List(directory.RaftPath);
+        if (pages.HasNewPageSince(_durablePages))
         {
             await DiskThreads.RunAsync(() => RaftPageFiles.FlushNames(directory.RaftPath)).ConfigureAwait(false);
-            _durablePages = pages;
         }
+
+        _durablePages = pages;
     }
 
     private ValueTask RecordAsync(long lastIndex, long? installed = null)
