@@ -47,6 +47,11 @@ internal static partial class ConsensusLogMessages
         "this member has lost its data, stop it now and see docs/operations/disaster-recovery.md")]
     public static partial void UnrelatedHistory(this ILogger logger, string member, EndPoint address);
 
+    [LoggerMessage(4034, LogLevel.Warning,
+        "This member has an empty data directory, and has reached only the non-voting member '{Member}', whose state may be outdated. " +
+        "It waits for a voter. If this lasts, check that a current voter is running, reachable and listed in Join")]
+    public static partial void WaitsForVoter(this ILogger logger, string member);
+
     [LoggerMessage(4031, LogLevel.Error,
         "This member bootstrapped a new cluster on an empty data directory, but member '{Member}' has a cluster that awaits it as a " +
         "replaced voter. It stops leading and rejoins that cluster. To prevent this, replace Failover:Members with Failover:Join.")]

@@ -187,6 +187,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         _timeProvider,
         Logger(LogCategories.NonVoterLog))
     {
+        CanVote = _settings.CanVote,
         MaxSilence = () => _lease.Value is { IsValid: true } ? _context.Settings.MaxThreadPoolDelay : _settings.Timing.Lease,
     };
 

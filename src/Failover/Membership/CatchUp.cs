@@ -19,6 +19,8 @@ internal sealed class CatchUp(
     TimeProvider timeProvider,
     ILogger logger)
 {
+    private bool _hasLoggedWait;
+
     /// <summary>Returns the state with which the peer's voter set continues, or null if this member must not take it.</summary>
     /// <exception cref="IOException">The peer could not be reached.</exception>
     /// <exception cref="InvalidDataException">Its response is malformed.</exception>
@@ -26,6 +28,48 @@ internal sealed class CatchUp(
     public async Task<FinalSnapshot?> FetchAsync(EndPoint address, CancellationToken cancellationToken)
     {
         var (peer, response) = await RequestAsync(address, cancellationToken).ConfigureAwait(false);
+
+        // An empty member cannot recognize a removed voter's outdated state, which may list it as a voter of an abandoned history.
+        if (machine.State.Index > 0 || !response.IsNonVoter)
+        {
+            return await JudgeAsync(peer, address, response, cancellationToken).ConfigureAwait(false);
+        }
+
+        // The log may not have been replayed yet. The next handshake triggers a retry.
+        return history.IsLoading ? null : await FetchFromVotersAsync(peer, response, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Tries the voters that a non-voting member has named.</summary>
+    private async Task<FinalSnapshot?> FetchFromVotersAsync(string referrer, StateUpdate referral, CancellationToken cancellationToken)
+    {
+        foreach (var (_, address) in MemberAddress.ParseValid(referral.Voters).Where(voter => voter.Key != settings.Self))
+        {
+            try
+            {
+                var (peer, response) = await RequestAsync(address, cancellationToken).ConfigureAwait(false);
+                if (!response.IsNonVoter
+                    && await JudgeAsync(peer, address, response, cancellationToken).ConfigureAwait(false) is { } snapshot)
+                {
+                    return snapshot;
+                }
+            }
+            catch (Exception error) when (error is IOException or OperationCanceledException)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+            }
+        }
+
+        if (!_hasLoggedWait)
+        {
+            _hasLoggedWait = true;
+            logger.WaitsForVoter(referrer);
+        }
+
+        return null;
+    }
+
+    private async Task<FinalSnapshot?> JudgeAsync(string peer, EndPoint address, StateUpdate response, CancellationToken cancellationToken)
+    {
         if (PeerState.Read(response, machine.State, settings.Self) is not { } state)
         {
             return null;

@@ -34,6 +34,8 @@ internal sealed class NonVoterLog(
     private Task _following = Task.CompletedTask;
     private string? _coordinator;
     private long _lastResponseAt;
+    private bool _isReferred;
+    private string? _referralProblem;
 
     /// <summary>
     /// Returns how long the coordinator is remembered while no voter responds. That is longer than the lease if it still confirms
@@ -41,8 +43,11 @@ internal sealed class NonVoterLog(
     /// </summary>
     public Func<TimeSpan> MaxSilence { get; init; } = () => lease;
 
+    /// <summary>Whether a state can make this member a voter. It then takes its first state only from a voter.</summary>
+    public bool CanVote { get; init; }
+
     /// <summary>The result of the last attempt at each address while no voter is followed; otherwise null.</summary>
-    public string? Problem => connector.Problem;
+    public string? Problem => connector.Problem ?? (_cursor.IsAtStart ? _referralProblem : null);
 
     /// <summary>The outage that the followed voter reports, or null.</summary>
     public Outage? Outage { get; private set; }
@@ -148,6 +153,12 @@ internal sealed class NonVoterLog(
             // No state is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
             // in entries that would never be applied here.
             var (update, isCurrent) = (connection.Response, Accepts(connection));
+            if (CanVote && _cursor.IsAtStart && update is { IsNonVoter: true, IsEmpty: false })
+            {
+                await TakeAddressesAsync(update, member).ConfigureAwait(false);
+                return;
+            }
+
             if (isCurrent)
             {
                 Apply(update, member);
@@ -187,6 +198,27 @@ internal sealed class NonVoterLog(
             await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token)
                 .ConfigureAwait(false);
         }
+    }
+
+    private async Task TakeAddressesAsync(StateUpdate referral, string member)
+    {
+        voters.Update(current => current.WithHosts(referral.FormerVoters).WithPublished(referral.Voters));
+        if (!_isReferred)
+        {
+            // The next search is the first that tries these addresses.
+            _isReferred = true;
+            return;
+        }
+
+        if (_referralProblem is null)
+        {
+            logger.WaitsForVoter(member);
+        }
+
+        _referralProblem = $"Member '{member}' is not a voter, and none of the voters that it names has a state to offer.";
+
+        // Every search downloads that member's whole state again.
+        await Task.Delay(lease / 2, timeProvider, _stopping.Token).ConfigureAwait(false);
     }
 
     private void Apply(StateUpdate update, string member)
