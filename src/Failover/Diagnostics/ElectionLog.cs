@@ -78,13 +78,17 @@ internal static partial class ElectionLog
     public static partial void HandlerHung(
         this ILogger logger, string election, string handler, string method, double seconds, int waiting);
 
+    [LoggerMessage(1304, LogLevel.Warning, "UseHealthChecks: the tag '{Tag}' selects no health check, so it causes no failover. {Hint}")]
+    public static partial void HealthTagSelectsNothing(this ILogger logger, string tag, string hint);
+
     [LoggerMessage(1400, LogLevel.Information, "Failover is stopping. Leaderships to hand over first: {Count}.")]
     public static partial void Stopping(this ILogger logger, int count);
 
     [LoggerMessage(1401, LogLevel.Critical,
         "Failover is stopping, but leader services of {Elections} are still running after {Seconds:0.0} s: {Services}. Make ExecuteAsync " +
-        "observe its cancellation token. The leaderships are not released; another member is promoted after this process exits. The " +
-        "host allows {HostSeconds:0.0} s for all its services to stop (HostOptions.ShutdownTimeout).")]
+        "observe its cancellation token. The leaderships are not released; another member is promoted after this process exits. If " +
+        "the services need longer, raise ShutdownHandOverTimeout, which is capped at four fifths of the {HostSeconds:0.0} s that the " +
+        "host allows for all its services to stop (HostOptions.ShutdownTimeout).")]
     public static partial void StopTimedOut(this ILogger logger, string elections, double seconds, string services, double hostSeconds);
 
     [LoggerMessage(1402, LogLevel.Error, "A callback registered with a leadership's cancellation token threw an exception.")]

@@ -16,6 +16,9 @@ internal sealed class HealthCheckRunner(
     IServiceScopeFactory scopes,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time)
 {
+    /// <summary>All health checks of the host.</summary>
+    public ICollection<HealthCheckRegistration> Registered => options.Value.Registrations;
+
     /// <summary>Runs the selected checks. Throws if one of them cannot be created.</summary>
     public async Task<HealthReport> RunAsync(Func<HealthCheckRegistration, bool> isSelected, CancellationToken cancellationToken)
     {
@@ -28,7 +31,7 @@ internal sealed class HealthCheckRunner(
 #pragma warning restore CA1031
         {
             var started = time.GetTimestamp();
-            var runs = options.Value.Registrations.Where(isSelected)
+            var runs = Registered.Where(isSelected)
                 .Select(async check => (check.Name, await RunWithoutLoggingAsync(check, cancellationToken).ConfigureAwait(false)));
             var entries = await Task.WhenAll(runs).ConfigureAwait(false);
             return new HealthReport(entries.ToDictionary(), time.GetElapsedTime(started));

@@ -25,9 +25,6 @@ internal sealed class HealthReporter(
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     GuardedLoggerFactory loggers) : BackgroundService
 {
-    // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.
-    private const string OwnTag = "failover";
-
     private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a check that has timed out may continue before it is cancelled, so that it can run again.</summary>
@@ -38,6 +35,20 @@ internal sealed class HealthReporter(
     private long? _unhealthySince;
     private bool _isReportedUnhealthy;
     private Task<string?>? _check;
+
+    /// <inheritdoc />
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        foreach (var tag in registrations.HealthCheckTags ?? Enumerable.Empty<string>())
+        {
+            if (!healthChecks.Registered.Any(check => HealthCheckTags.Selects([tag], check)))
+            {
+                _logger.HealthTagSelectsNothing(tag, HealthCheckTags.HintFor(tag, healthChecks.Registered));
+            }
+        }
+
+        return base.StartAsync(cancellationToken);
+    }
 
     /// <inheritdoc />
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -84,8 +95,7 @@ internal sealed class HealthReporter(
         }
     }
 
-    private bool Counts(HealthCheckRegistration check) =>
-        !check.Tags.Contains(OwnTag) && (registrations.HealthCheckTags is not { } tags || tags.Overlaps(check.Tags));
+    private bool Counts(HealthCheckRegistration check) => HealthCheckTags.Selects(registrations.HealthCheckTags, check);
 
     private static string Describe(HealthReport report) => string.Join(
         "; ",

@@ -171,6 +171,27 @@ public sealed class HealthReporterTests : IAsyncDisposable
         Assert.Single(_provider!.GetServices<IHostedService>(), service => service is HealthReporter);
     }
 
+    [Theory]
+    [InlineData("postgres", "'postgres' is the name of a check, not a tag.")]
+    [InlineData("Postgres", "'postgres' is the name of a check, not a tag.")]
+    [InlineData("Database", "Did you mean 'database'?")]
+    [InlineData("DB", "Did you mean 'db'?")]
+    [InlineData("databse", "Did you mean 'database'?")]
+    [InlineData("leader", "Failover's own checks do not count.")]
+    [InlineData("queue", "Add the tag")]
+    public async Task A_tag_that_selects_no_check_is_logged_at_startup_with_its_near_miss(string tag, string hint)
+    {
+        using var logs = new LogRecorder();
+
+        await StartAsync(builder => builder.UseHealthChecks("ready", tag).Services.AddSingleton<ILoggerProvider>(logs).AddHealthChecks()
+            .AddCheck<HealthyCheck>("postgres", tags: ["database", "db"])
+            .AddCheck<HealthyCheck>("failover-leader-orders", tags: ["failover", "leader"]));
+
+        var warning = Assert.Single(logs.Of(1304));
+        Assert.StartsWith($"UseHealthChecks: the tag '{tag}' selects no health check", warning, StringComparison.Ordinal);
+        Assert.Contains(hint, warning, StringComparison.Ordinal);
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_provider is not null)

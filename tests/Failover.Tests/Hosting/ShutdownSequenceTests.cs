@@ -61,6 +61,7 @@ public sealed class ShutdownSequenceTests
             "leader services of orders are still running after 20.0 s: ScriptedService. Make ExecuteAsync observe its cancellation token.",
             (await harness.Logs.NextAsync(1401)).Message,
             StringComparison.Ordinal);
+        Assert.Contains("raise ShutdownHandOverTimeout", Assert.Single(harness.Logs.Of(1401)), StringComparison.Ordinal);
         mayEnd.SetResult();
     }
 
