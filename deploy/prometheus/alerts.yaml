@@ -99,6 +99,13 @@ groups:
           ) > 5
         labels: { severity: ticket }
         annotations: { summary: "{{ $value | humanize }} unplanned promotions in 10 minutes." }
+      # Requires failures that continue instead of counting them, because one brief fault can fail every key of a group.
+      - alert: ServiceKeepsFailing
+        expr: sum by (cluster, namespace, failover_cluster, failover_election) (increase(failover_service_failures_total[5m])) > 0
+        for: 10m
+        labels: { severity: page }
+        annotations:
+          summary: 'A leader service of {{ or $labels.failover_election "an election" }} keeps failing.'
       - alert: ServiceIsStuck
         expr: failover_service_stuck > 0
         for: 1m

@@ -31,6 +31,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly GuardedMeter.Recorder<int> _leadershipsHeld;
     private readonly GuardedMeter.Recorder<long> _snapshotSize;
     private readonly GuardedMeter.Recorder<long> _handlerErrors;
+    private readonly GuardedMeter.Recorder<long> _serviceFailures;
     private readonly GuardedMeter.Recorder<int> _stuckServices;
     private readonly ConcurrentDictionary<string, bool> _isKeySourceFailing = [];
     private readonly GuardedMeter.Recorder<long> _requests;
@@ -76,6 +77,7 @@ internal sealed class FailoverMetrics : IDisposable
         _meter.CreateObservableGauge("failover.log.size", ObserveLogSize, "By", "Size of the data directory on disk.");
         _snapshotSize = _meter.CreateGauge<long>("failover.snapshot.size", "By", "Size of the last snapshot.");
         _handlerErrors = _meter.CreateCounter<long>("failover.handler.errors", "{error}", "Leadership handlers that threw.");
+        _serviceFailures = _meter.CreateCounter<long>("failover.service.failures", "{failure}", "Failures of leader services.");
         _stuckServices = _meter.CreateUpDownCounter<int>("failover.service.stuck", "{service}", "Leader services that do not stop.");
         _meter.CreateObservableGauge(
             "failover.key_source.failing", ObserveKeySources, "{source}", "Whether the latest read of a group's keys failed.");
@@ -139,6 +141,7 @@ internal sealed class FailoverMetrics : IDisposable
         {
             _leadershipsHeld.Record(0, _cluster, Election(election));
             _requests.Record(0, _cluster, Election(election), Change("opened"));
+            _serviceFailures.Record(0, _cluster, Election(election));
             _openRequests.Add(election);
         }
     }
@@ -189,6 +192,8 @@ internal sealed class FailoverMetrics : IDisposable
 
     public void HandlerFailed(string election, string handler) =>
         _handlerErrors.Record(1, _cluster, Election(election), new KeyValuePair<string, object?>("failover.handler", handler));
+
+    public void ServiceFailed(string election) => _serviceFailures.Record(1, _cluster, Election(election));
 
     public void ServiceStuck(string election) => _stuckServices.Record(1, _cluster, Election(election));
 

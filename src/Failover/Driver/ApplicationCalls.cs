@@ -32,6 +32,9 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     /// <summary>The latest reports from before <see cref="Open"/>: positions by election, and the health under an empty key.</summary>
     private readonly Dictionary<string, Action<TimeSpan>> _earlyReports = new(StringComparer.Ordinal);
 
+    /// <summary>Held until the shutdown, because an earlier release without a quarantine could promote this member again.</summary>
+    private readonly List<SessionMessage.Released> _fatalFailures = [];
+
     private long _lastConfirmation;
     private volatile IClusterPort? _port;
 
@@ -80,6 +83,21 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
         };
         reason = reason is null ? null : PlainText.Shorten(reason, CommandLimits.Reason);
         Post(_ => Session.Resign(election, term, cause, reason, (int)quarantine.TotalMilliseconds));
+    }
+
+    /// <inheritdoc />
+    public void ReportFatalFailure(string election, long term, string reason) => Post(_ => _fatalFailures.Add(
+        new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0)));
+
+    /// <summary>Starts the session's shutdown, which hands over every leadership whose service has not failed.</summary>
+    public void StopSession(TimeSpan now)
+    {
+        foreach (var failure in _fatalFailures)
+        {
+            Session.Resign(failure.Election, failure.Term, failure.Cause, failure.Reason, failure.QuarantineMs);
+        }
+
+        Session.Stop(now);
     }
 
     /// <inheritdoc />

@@ -20,6 +20,12 @@ internal interface IMemberDriver
     /// </summary>
     void Resign(string election, long term, VacancyCause cause, string? reason);
 
+    /// <summary>
+    /// Reports a service failure that is about to stop the host. The shutdown then releases the leadership with
+    /// <see cref="VacancyCause.ServiceFailed"/>, and without a quarantine, so that the restarted process can lead at once.
+    /// </summary>
+    void ReportFatalFailure(string election, long term, string reason);
+
     /// <summary>Reports this member's position, which ranks it as a successor; see <see cref="ILeaderElection.ReportPosition"/>.</summary>
     void ReportPosition(string election, long position);
 

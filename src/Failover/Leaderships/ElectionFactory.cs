@@ -49,7 +49,8 @@ internal sealed class ElectionFactory(
         foreach (var use in registrations.LeaderServices.Of(key?.Group ?? partition?.Set ?? election))
         {
             var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
-            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, repeats, host, feed, timeProvider, _serviceLogger)
+            yield return new LeaderServiceRunner(
+                use, options, scopes, driver, guard, repeats, host, feed, metrics, timeProvider, _serviceLogger)
             {
                 Partition = partition,
             };

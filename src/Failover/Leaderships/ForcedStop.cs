@@ -1,5 +1,7 @@
+using Failover.Diagnostics;
 using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Leaderships;
 
@@ -8,20 +10,33 @@ namespace Failover.Leaderships;
 /// The token is never cancelled while the leadership is held. In a handover, the service could then return before its work has ended, and
 /// that work would overlap the successor's.
 /// </remarks>
-internal sealed class ForcedStop(LeaseWatchdog watchdog, [FromKeyedServices(FailoverClock.Key)] TimeProvider time)
+internal sealed class ForcedStop(
+    LeaseWatchdog watchdog, [FromKeyedServices(FailoverClock.Key)] TimeProvider time, GuardedLoggerFactory loggers)
 {
     /// <summary>How long a call may continue without the leadership before its token is cancelled.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
+
+    /// <summary>One lost lease can force the same service to stop in thousands of elections.</summary>
+    private readonly LogThrottle _warnings = new(time);
+
     /// <summary>Calls a stop method, and waits for it even after its token has been cancelled.</summary>
-    public async Task CallAsync(Func<CancellationToken, Task> stop, HeldLeadership leadership)
+    public async Task CallAsync(Func<CancellationToken, Task> stop, ServiceRun run)
     {
+        if (run.StuckServiceAction == StuckServiceAction.TerminateProcess)
+        {
+            // A service that gave up would count as stopped, so the process would survive with its work still running.
+            await stop(CancellationToken.None).ConfigureAwait(false);
+            return;
+        }
+
         // Not disposed, because the watchdog may be about to cancel it.
         var forced = new CancellationTokenSource();
         var returned = new TaskCompletionSource();
 
         // Started before the call, which may block until its token is cancelled.
-        _ = CancelWhenLateAsync(forced, returned.Task, leadership);
+        _ = CancelWhenLateAsync(forced, returned.Task, run);
         try
         {
             await stop(forced.Token).ConfigureAwait(false);
@@ -32,13 +47,19 @@ internal sealed class ForcedStop(LeaseWatchdog watchdog, [FromKeyedServices(Fail
         }
     }
 
-    private async Task CancelWhenLateAsync(CancellationTokenSource forced, Task returned, HeldLeadership leadership)
+    private async Task CancelWhenLateAsync(CancellationTokenSource forced, Task returned, ServiceRun run)
     {
-        await Task.WhenAny(returned, leadership.Ended).ConfigureAwait(false);
+        await Task.WhenAny(returned, run.Leadership.Ended).ConfigureAwait(false);
         await returned.WaitAsync(GracePeriod, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!returned.IsCompleted)
+        if (returned.IsCompleted)
         {
-            watchdog.Cancel(forced);
+            return;
+        }
+
+        watchdog.Cancel(forced);
+        if (_warnings.Allows(run.Service, out _))
+        {
+            _logger.ServiceStopForced(run.Leadership.Election, run.Service, run.Leadership.Term);
         }
     }
 }

@@ -19,6 +19,12 @@ internal sealed class HostedLeaderService<TService>(TService service, ForcedStop
         await TryStopAsync(forced => _lifecycle?.StoppingAsync(forced)).ConfigureAwait(false);
         await TryStopAsync(StopAsync).ConfigureAwait(false);
         await TryStopAsync(forced => _lifecycle?.StoppedAsync(forced)).ConfigureAwait(false);
+        if (failures.Count == 0 && service is BackgroundService { ExecuteTask: { IsFaulted: true } work })
+        {
+            // BackgroundService.StopAsync discards an exception that its work throws while it stops.
+            await TryAsync(() => work).ConfigureAwait(false);
+        }
+
         if (failures is [var only])
         {
             ExceptionDispatchInfo.Throw(only);
@@ -29,7 +35,7 @@ internal sealed class HostedLeaderService<TService>(TService service, ForcedStop
         }
 
         Task TryStopAsync(Func<CancellationToken, Task?> stop) =>
-            TryAsync(() => forcedStop.CallAsync(forced => stop(forced) ?? Task.CompletedTask, (HeldLeadership)leadership));
+            TryAsync(() => forcedStop.CallAsync(forced => stop(forced) ?? Task.CompletedTask, ServiceRun.Current!));
 
         // As in a host, each method is called even if an earlier one threw.
         async Task TryAsync(Func<Task> call)

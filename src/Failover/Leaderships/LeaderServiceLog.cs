@@ -53,6 +53,12 @@ internal static partial class LeaderServiceLog
         "{Call}: {Service} will fail whenever this member leads, because no service of type {Missing} is registered. Register one.")]
     public static partial void ServiceLacksDependency(this ILogger logger, string call, string service, string missing);
 
+    [LoggerMessage(1212, LogLevel.Warning,
+        "Election {Election}: hosted service {Service} is still stopping after term {Term} ended, so its stop token was cancelled. Work " +
+        "that it leaves running can overlap the next term's, even in this process. Make that work observe a cancellation token, or set " +
+        "StuckServiceAction to TerminateProcess.")]
+    public static partial void ServiceStopForced(this ILogger logger, string election, string service, long term);
+
     [LoggerMessage(1450, LogLevel.Warning,
         "{Call}: {Service} injects ILeaderElection without a name, which is not the election that it runs in. For its own election, " +
         "call leadership.GetLeaderElection(). For another one, inject [FromKeyedServices(\"{Other}\")] ILeaderElection.")]

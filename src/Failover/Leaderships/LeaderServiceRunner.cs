@@ -2,6 +2,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Membership;
+using Failover.Operations;
 using Failover.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -21,6 +22,7 @@ internal sealed class LeaderServiceRunner(
     RepeatedExceptions repeats,
     FailedHost host,
     ClusterFeed feed,
+    FailoverMetrics metrics,
     TimeProvider timeProvider,
     ILogger logger)
 {
@@ -106,6 +108,7 @@ internal sealed class LeaderServiceRunner(
     /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
     private async Task<bool> HandleFailureAsync(Exception error, int consecutiveFailures, HeldLeadership leadership)
     {
+        metrics.ServiceFailed(leadership.Election);
         var isRepeat = repeats.TryCount(use.Job.Name, leadership.Election, error);
         if (!isRepeat)
         {
@@ -125,18 +128,29 @@ internal sealed class LeaderServiceRunner(
                 await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return true;
             case ServiceFailureAction.StopHost when host.CanStop:
-                if (feed.State.Elections.GetValueOrDefault(leadership.Election) is { Policy.AutomaticHandover: true })
-                {
-                    // Otherwise the shutdown would release the leadership as a planned handover, which needs no approval.
-                    Resign(leadership, $"leader service {failure}");
-                }
-
-                host.Stop($"Leader service {failure}");
+                StopHost(leadership, failure);
                 return false;
             default:
                 Resign(leadership, $"leader service {failure}");
                 return false;
         }
+    }
+
+    private void StopHost(HeldLeadership leadership, string failure)
+    {
+        var policy = feed.State.Elections.GetValueOrDefault(leadership.Election)?.Policy;
+        if (policy is { Name: PromotionPolicy.AutomaticName })
+        {
+            // Otherwise a process that fails after every restart would look like a series of deployments.
+            driver.ReportFatalFailure(leadership.Election, leadership.Term, $"leader service {failure}");
+        }
+        else if (policy is { AutomaticHandover: true })
+        {
+            // Otherwise the shutdown would release the leadership as a planned handover, which needs no approval.
+            Resign(leadership, $"leader service {failure}");
+        }
+
+        host.Stop($"Leader service {failure}");
     }
 
     /// <summary>Runs the service once, and reports it if it fails to stop.</summary>
@@ -193,7 +207,7 @@ internal sealed class LeaderServiceRunner(
             return null;
         }
 
-        var run = new ServiceRun(leadership, Partition);
+        var run = new ServiceRun(leadership, Partition) { Service = Service, StuckServiceAction = options.StuckServiceAction };
         ServiceRun.Current = run;
         Exception? failure = null;
         var scope = scopes.CreateAsyncScope();

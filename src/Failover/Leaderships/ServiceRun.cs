@@ -21,6 +21,11 @@ internal sealed class ServiceRun(HeldLeadership leadership, PartitionInfo? parti
     /// <summary>The partition, or null if the election belongs to no partition set.</summary>
     public PartitionInfo? Partition => partition;
 
+    /// <summary>The name of the application's class.</summary>
+    public required string Service { get; init; }
+
+    public required StuckServiceAction StuckServiceAction { get; init; }
+
     /// <inheritdoc />
     public IEnumerator<KeyValuePair<string, object?>> GetEnumerator()
     {

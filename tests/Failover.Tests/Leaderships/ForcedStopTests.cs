@@ -28,6 +28,47 @@ public sealed class ForcedStopTests
         await harness.Orders.Runners.Single().Idle.SoonAsync();
         Assert.True(forced.IsCancellationRequested);
         Assert.Empty(harness.Logs.Of(1203));
+        await harness.Logs.WaitForAsync(1212, "hosted service Bus is still stopping after term 1");
+    }
+
+    [Fact]
+    public async Task Under_TerminateProcess_a_service_cannot_give_up_and_the_process_ends_with_the_lease()
+    {
+        await using var harness = Create<Bus>(election => election.StuckServiceAction = StuckServiceAction.TerminateProcess);
+        harness.Elect(term: 1);
+        await _progress.Started.Task.SoonAsync();
+
+        harness.Orders.OnLeadershipEnded(1, "deposed");
+
+        Assert.False((await _progress.Stopping.Task.SoonAsync()).CanBeCanceled);
+        harness.Time.Advance(Harness.LeaseDuration - (Harness.Margin / 2));
+        Assert.Contains("leader service Bus", await harness.Terminator.Terminated.SoonAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_background_service_that_fails_while_it_stops_is_logged_as_in_a_host()
+    {
+        await using var harness = Create<Worker>();
+        harness.Elect(term: 1);
+        await _progress.Started.Task.SoonAsync();
+        harness.Orders.OnReleaseRequested(1, "handover");
+        await _progress.Stopping.Task.SoonAsync();
+
+        _progress.WorkEnded.SetException(new IOException("half written"));
+
+        Assert.Equal("released orders 1", await harness.Driver.NextAsync());
+        Assert.Contains("half written", Assert.Single(harness.Logs.Of(1203)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_background_service_that_fails_on_the_leader_resigns_with_its_error()
+    {
+        await using var harness = Create<Worker>();
+        harness.Elect(term: 1);
+
+        _progress.WorkEnded.SetException(new IOException("denied"));
+
+        Assert.Equal("resign orders 1 ServiceFailed: leader service Worker failed: IOException: denied", await harness.Driver.NextAsync());
     }
 
     [Fact]
@@ -70,9 +111,9 @@ public sealed class ForcedStopTests
         await harness.Orders.Runners.Single().Idle.SoonAsync();
     }
 
-    private Harness Create<TService>()
+    private Harness Create<TService>(Action<ElectionOptions>? configure = null)
         where TService : class, IHostedService =>
-        Harness.Create(builder => builder.AddLeaderHostedService<TService>(Harness.Election).Services.AddSingleton(_progress));
+        Harness.Create(builder => builder.AddLeaderHostedService<TService>(Harness.Election).Services.AddSingleton(_progress), configure);
 
     private sealed class Progress
     {

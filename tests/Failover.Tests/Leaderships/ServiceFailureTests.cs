@@ -1,7 +1,10 @@
+using System.Diagnostics.Metrics;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Leases;
 using Failover.Operations;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 
 namespace Failover.Tests.Leaderships;
 
@@ -109,6 +112,25 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
+    public async Task Each_failure_under_Restart_is_counted()
+    {
+        await using var harness = Harness.Create(
+            builder => builder.AddLeaderService<ScriptedService>(Harness.Election).Services.AddMetrics(),
+            election => election.ServiceFailureAction = ServiceFailureAction.Restart);
+        using var failures = new MetricCollector<long>(
+            harness.Services.GetRequiredService<IMeterFactory>(), FailoverMetrics.MeterName, "failover.service.failures");
+        harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");
+        harness.Elect(term: 1);
+
+        await harness.Time.PassAsync(TimeSpan.FromSeconds(1));
+        await harness.Logs.NextAsync(1204);
+        await harness.Logs.NextAsync(1204);
+
+        Assert.Equal(2, failures.GetMeasurementSnapshot().Sum(failure => failure.Value));
+        Assert.Equal(Harness.Election, failures.LastMeasurement!.Tags["failover.election"]);
+    }
+
+    [Fact]
     public async Task A_long_run_resets_the_restart_delay()
     {
         await using var harness = CreateHarness(options =>
@@ -165,7 +187,8 @@ public sealed class ServiceFailureTests
     public async Task StopHost_is_not_mistaken_for_a_planned_handover()
     {
         await using var harness = CreateHarness(options => options.ServiceFailureAction = ServiceFailureAction.StopHost);
-        var election = new ElectionState { Name = "orders", Policy = new PromotionPolicy { AutomaticHandover = true } };
+        var policy = new PromotionPolicy(PromotionPolicy.OperatorApprovedName) { AutomaticHandover = true };
+        var election = new ElectionState { Name = "orders", Policy = policy };
         harness.Feed.State = new ClusterState { Elections = ElectionTable.Of([election]) };
         harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");
         harness.Elect(term: 1);

@@ -31,6 +31,8 @@ internal sealed class RecordingDriver : IMemberDriver
         Resigning(election, term);
     }
 
+    public void ReportFatalFailure(string election, long term, string reason) => Record($"fatal {election} {term}: {reason}");
+
     public void ReportPosition(string election, long position) => Record($"position {election} {position}");
 
     public Task<ElectionSnapshot> HandOverAsync(string election, string? target, CancellationToken cancellationToken) =>

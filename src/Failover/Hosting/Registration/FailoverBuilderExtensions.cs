@@ -23,8 +23,9 @@ public static class FailoverBuilderExtensions
     /// </para>
     /// <para>
     /// The token of each stop method is cancelled one second after the leadership has ended, or after the call if that is later. It is
-    /// never cancelled while the leadership is held, as in a handover. A <see cref="BackgroundService"/> has ended when its
-    /// <c>ExecuteAsync</c> has. Any other service has ended when its stop methods have returned, as in a host.
+    /// never cancelled while the leadership is held, as in a handover, or under <see cref="StuckServiceAction.TerminateProcess"/>.
+    /// As in a host, a service lives until it is stopped, even if its <c>ExecuteAsync</c> returns. Its stop methods or its disposal must
+    /// end its work, because anything that they leave running overlaps the next term.
     /// </para>
     /// </remarks>
     /// <typeparam name="TService">The type of the hosted service.</typeparam>
