@@ -9,9 +9,6 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 {
     private const int MaxNamed = 5;
 
-    /// <summary>A service that ran for longer than this did not simply repeat its predecessor's failure.</summary>
-    private static readonly TimeSpan ShortTerm = TimeSpan.FromMinutes(5);
-
     /// <summary>The part of <see cref="Why"/> that names a remedy other than <see cref="NextStep"/>, or null.</summary>
     public string? Remedy { get; private init; }
 
@@ -52,7 +49,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         }
 
         var hasFailedAgain = election is { Cause: VacancyCause.ServiceFailed, Last: { Cause: VacancyCause.ServiceFailed } last }
-            && election.Since - last.At < ShortTerm;
+            && election.Since - last.At < FailureHistory.ShortTerm;
         return hasFailedAgain || election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1;
     }
 

@@ -10,4 +10,7 @@ internal sealed record RankedCandidate(SessionId Session, int Priority, long Pos
 
     /// <inheritdoc cref="Elections.ICandidateTracker.IsStarved" />
     public bool IsStarved { get; init; }
+
+    /// <inheritdoc cref="Elections.FailureHistory.LastFailedTermOf" />
+    public long LastFailedTerm { get; init; }
 }

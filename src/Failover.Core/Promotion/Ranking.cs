@@ -3,8 +3,9 @@ using Failover.Elections;
 namespace Failover.Promotion;
 
 /// <summary>
-/// The candidates of an election, ranked by priority, then reported position, then not being starved, then fewest partitions of the same
-/// set, then fewest leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
+/// The candidates of an election, ranked by priority, then reported position, then not being starved, then no or the oldest failure in
+/// the current run of service failures, then fewest partitions of the same set, then fewest leaderships, then not being the coordinator (so
+/// that one crash does not affect both roles), then name.
 /// </summary>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
@@ -31,6 +32,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                 ExpectedLoad = (set is null ? tracker.LeadershipsOf(candidate.Member) : tracker.PartitionsOf(set, candidate.Member))
                     + tracker.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
                 IsStarved = !ignoresStarvation && tracker.IsStarved(session),
+                LastFailedTerm = FailureHistory.LastFailedTermOf(election, candidate.Member),
             });
         }
 
@@ -77,6 +79,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         var order = right.Priority.CompareTo(left.Priority);
         order = order != 0 ? order : right.Position.CompareTo(left.Position);
         order = order != 0 ? order : left.IsStarved.CompareTo(right.IsStarved);
+        order = order != 0 ? order : left.LastFailedTerm.CompareTo(right.LastFailedTerm);
         order = order != 0 || set is null
             ? order
             : tracker.PartitionsOf(set, left.Session.Member).CompareTo(tracker.PartitionsOf(set, right.Session.Member));

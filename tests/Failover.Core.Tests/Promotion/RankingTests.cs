@@ -61,6 +61,44 @@ public sealed class RankingTests
     }
 
     [Fact]
+    public void Members_whose_service_failed_rank_last_with_the_oldest_failure_first()
+    {
+        _facts.Leaderships["c"] = 5;
+        var builder = ThreeCandidates();
+        AssertOrder(builder.RunTerm("b", 31).RunTerm("a", 31), "c", "b", "a");
+        AssertOrder(builder.RunTerm("c", 31).RunTerm("b", 3_600), "a", "c", "b");
+    }
+
+    [Fact]
+    public void Position_and_starvation_come_before_service_failures()
+    {
+        _facts.Positions["b"] = 10;
+        _facts.Starved.Add("c");
+        AssertOrder(ThreeCandidates().RunTerm("a", 31).RunTerm("b", 31), "b", "a", "c");
+    }
+
+    [Theory]
+    [InlineData(VacancyCause.CrashConfirmed)]
+    [InlineData(VacancyCause.HandedOver)]
+    public void Another_cause_ends_the_run_of_service_failures(VacancyCause cause)
+    {
+        var builder = ThreeCandidates().RunTerm("a", 31).RunTerm("b", 31, cause);
+        AssertOrder(builder, "a", "b", "c");
+        AssertOrder(builder.RunTerm("c", 31), "a", "b", "c");
+    }
+
+    [Fact]
+    public void A_request_proposes_a_busy_member_rather_than_one_whose_service_failed()
+    {
+        _facts.Leaderships["c"] = 5;
+        var builder = ThreeCandidates().RunTerm("a", 31).RunTerm("b", 31).Under(Approved());
+
+        var decision = PromotionRules.Decide(builder.State, builder.Election, Ranking.Of(builder.State, builder.Election, _facts));
+
+        Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.RequestApproval>(decision).Session);
+    }
+
+    [Fact]
     public void Every_exclusion_carries_its_reason()
     {
         _facts.Reasons["a"] = IneligibilityReason.NoRecentAcknowledgement;

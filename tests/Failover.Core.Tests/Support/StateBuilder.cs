@@ -7,6 +7,9 @@ internal sealed class StateBuilder
 
     public ClusterState State { get; private set; } = ClusterState.Initial;
 
+    /// <summary>The wall clock time of the next entry.</summary>
+    public DateTimeOffset Now { get; set; } = At;
+
     /// <summary>The events of the last entry.</summary>
     public IReadOnlyList<ClusterEvent> Events { get; private set; } = [];
 
@@ -64,7 +67,7 @@ internal sealed class StateBuilder
 
     public StateBuilder Apply(params IReadOnlyList<Command> commands)
     {
-        var result = StateMachine.Apply(State, State.Index + 1, 7, new LogEntry("coordinator", At, [.. commands]));
+        var result = StateMachine.Apply(State, State.Index + 1, 7, new LogEntry("coordinator", Now, [.. commands]));
         State = result.State;
         Events = result.Events;
         return this;
@@ -75,6 +78,14 @@ internal sealed class StateBuilder
         Apply(new Command.Promote(election, Term(election), Id(member, incarnation)));
         Assert.Equal(Id(member, incarnation), State.Elections[election].Leader);
         return this;
+    }
+
+    /// <summary>Adds a whole term, which ends without a quarantine.</summary>
+    public StateBuilder RunTerm(string member, double seconds, VacancyCause end = VacancyCause.ServiceFailed, string election = "e")
+    {
+        Lead(member, election: election);
+        Now += TimeSpan.FromSeconds(seconds);
+        return Apply(new Command.Vacate(election, Term(election), end, null, 0));
     }
 
     public ElectionState Election => State.Elections["e"];

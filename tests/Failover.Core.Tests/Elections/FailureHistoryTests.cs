@@ -1,0 +1,99 @@
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Elections;
+
+public sealed class FailureHistoryTests
+{
+    private readonly StateBuilder _builder = ThreeCandidates();
+
+    [Theory]
+    [InlineData(false, 0, 0)]
+    [InlineData(true, 0, 0, 0)]
+    [InlineData(true, 86_400, 299, 299)]
+    [InlineData(false, 0, 301, 0)]
+    [InlineData(false, 0, 0, 301)]
+    public void Three_failures_open_an_incident_if_the_last_two_terms_were_short(bool opens, params int[] seconds)
+    {
+        Fail(seconds);
+        Assert.Equal(opens, Read() is not null);
+    }
+
+    [Theory]
+    [InlineData(299, true)]
+    [InlineData(301, false)]
+    public void A_term_that_ends_otherwise_is_skipped_only_if_it_is_short(int seconds, bool opens)
+    {
+        Fail(0, 0);
+        _builder.RunTerm("b", seconds, VacancyCause.Goodbye);
+        Assert.Null(Read());
+        Fail(0);
+        Assert.Equal(opens, Read() is not null);
+    }
+
+    [Fact]
+    public void Crashes_count_but_are_not_service_failures()
+    {
+        _builder.RunTerm("a", 1).RunTerm("b", 1, VacancyCause.CrashConfirmed).RunTerm("c", 1, VacancyCause.CrashConfirmed);
+        Assert.Equal("a", Read()!.LastServiceFailure?.Member);
+        _builder.RunTerm("a", 1, VacancyCause.CrashConfirmed);
+        Assert.Null(Read()!.LastServiceFailure);
+    }
+
+    [Theory]
+    [InlineData(0, 15, 60)]
+    [InlineData(31, 0, 62)]
+    [InlineData(15, 100, 200)]
+    public void Only_a_term_that_lasts_ends_an_incident(int second, int third, int timeToLast)
+    {
+        Fail(250, second, third);
+        _builder.Now += TimeSpan.FromDays(1);
+        Assert.NotNull(Read());
+        _builder.Lead("b").Now += TimeSpan.FromSeconds(timeToLast - 1);
+        Assert.NotNull(Read());
+        _builder.Now += TimeSpan.FromSeconds(1);
+        Assert.Null(Read());
+
+        _builder.Apply(new Command.Vacate("e", 4, VacancyCause.HandedOver, null, 0));
+        Fail(0, 0);
+        Assert.Null(Read());
+        Fail(0);
+        Assert.Equal(7, Read()!.OpenedBy.Term);
+    }
+
+    [Theory]
+    [InlineData(0, VacancyCause.ServiceFailed)]
+    [InlineData(100, VacancyCause.CrashConfirmed)]
+    [InlineData(360, VacancyCause.ServiceFailed)]
+    [InlineData(10, VacancyCause.LeaseExpired)]
+    public void An_incident_keeps_its_identity_after_its_start_has_left_the_history(int seconds, VacancyCause end)
+    {
+        Fail(240, 240, 240);
+        var incident = Read();
+        for (var term = 0; term < 3 * ElectionState.HistoryLength; term++)
+        {
+            _builder.RunTerm("a", seconds, end);
+            incident = Read(incident);
+            Assert.True(incident is { OpenedBy.Term: 3, IsStartKnown: true }, $"after {term} terms: {incident}");
+        }
+
+        Fail(600, 0, 0);
+        Assert.Equal(_builder.Term(), Read(incident)!.OpenedBy.Term);
+    }
+
+    [Fact]
+    public void A_new_reader_finds_an_old_incident_but_not_its_start()
+    {
+        Fail(new int[50]);
+        Assert.False(Read()!.IsStartKnown);
+    }
+
+    private FailureIncident? Read(FailureIncident? earlier = null) => FailureHistory.FindIncident(_builder.Election, _builder.Now, earlier);
+
+    private void Fail(params int[] seconds)
+    {
+        foreach (var duration in seconds)
+        {
+            _builder.RunTerm("a", duration).Now += TimeSpan.FromSeconds(30);
+        }
+    }
+}
