@@ -87,11 +87,19 @@ internal static class ApprovalText
         }
     }
 
-    /// <summary>The voided approvals and the plans that await an operator. None during an outage, when nothing can be approved.</summary>
-    public static IEnumerable<string> Notices(ClusterStatus status) => status.Outage is not null
-        ? []
-        : DescribeVoided([.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()])
-            .Concat(status.PendingPlans.Select(Describe));
+    /// <summary>The notices about approvals, pending plans and pending policies. None during an outage, when nothing can change.</summary>
+    public static IEnumerable<string> Notices(ClusterStatus status)
+    {
+        if (status.Outage is not null)
+        {
+            return [];
+        }
+
+        PromotionRequest[] requests = [.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()];
+        return DescribeVoided(requests)
+            .Concat(status.PendingPlans.Select(Describe))
+            .Concat(PolicyText.DescribePending(status.Elections));
+    }
 
     private static string Describe(PendingPlan plan)
     {

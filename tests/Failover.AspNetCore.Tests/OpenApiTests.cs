@@ -221,7 +221,10 @@ public sealed class OpenApiTests : IAsyncLifetime
         else if (value.ValueKind == JsonValueKind.Object && schema.TryGetProperty("properties", out var properties))
         {
             string[] omittedIfUnset =
-                ["automaticHandover", "partition", "group", "detectionMs", "awaitsKeySource", "serviceKeepsFailing", "hidesGroup"];
+            [
+                "automaticHandover", "partition", "group", "detectionMs", "awaitsKeySource", "serviceKeepsFailing", "hidesGroup",
+                "policyWaitsFor",
+            ];
             var described = properties.EnumerateObject().Select(property => property.Name)
                 .Where(name => !omittedIfUnset.Contains(name) || value.TryGetProperty(name, out _));
             Assert.Equal(described.Order(), value.EnumerateObject().Select(property => property.Name).Order());

@@ -36,9 +36,16 @@ internal sealed class PolicyShowCommand : CliCommand
         GroupedGrid.Print(call.Printer, ["POLICY", "NOTE"], elections.Select(election => (election.Name, new[]
         {
             PolicyView.Describe(election.Policy),
-            Piece.Warning(election.IsPolicySetByOperator ? "set by an operator" : PolicyView.Configured(election)),
+            Piece.Warning(NoteOf(election)),
         })));
     }
+
+    private static string? NoteOf(ElectionStatus election) => election switch
+    {
+        { IsPolicySetByOperator: true } => "set by an operator",
+        { PolicyWaitsFor: { } awaited } => $"configured: {PolicyText.NameOfConfigured(election)}; the change waits for {awaited}",
+        _ => PolicyView.Configured(election),
+    };
 
     private static void Show(Call call, ElectionStatus election)
     {

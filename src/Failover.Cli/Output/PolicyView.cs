@@ -38,7 +38,7 @@ internal static class PolicyView
         }
 
         var others = election.ConfiguredOtherwise.Count == 0 ? "" : $", not yet on {string.Join(", ", election.ConfiguredOtherwise)}";
-        return $"configured: {configured.Name}{(configured.Name == election.Policy.Name ? " with other settings" : "")}{others}";
+        return $"configured: {PolicyText.NameOfConfigured(election)}{others}";
     }
 
     /// <summary>Explains why the effective policy can differ from the configured one, or returns null if it does not.</summary>
@@ -46,6 +46,9 @@ internal static class PolicyView
     {
         { IsPolicySetByOperator: true } =>
             $"set by an operator; 'failover policy reset {printer.ArgumentsOf(election.Name)}' restores the configured policy",
+        { PolicyWaitsFor: { } awaited } => $"the change waits for {awaited}",
+
+        // Earlier releases do not report what a change waits for.
         { Policy.AutomaticHandover: false, ConfiguredPolicy.AutomaticHandover: true } =>
             "the policy changes once all members run with the same settings, and with a release that supports the automatic handover",
         _ when Configured(election) is not null => "the policy changes once all members run with the same settings",

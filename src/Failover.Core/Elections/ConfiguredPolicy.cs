@@ -41,6 +41,50 @@ internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<s
     public static bool AwaitsLeader(ElectionState election) =>
         ApprovalRules.MayRequireApproval(election.Policy) && (election.HasUnplannedVacancy || GroupRules.AwaitsOperator(election));
 
+    /// <summary>
+    /// Returns the absent voters that delay a change, because they may return with other settings. Under the automatic policy only
+    /// candidates count, because a failure during the wait would be promoted without the approval that all candidates require.
+    /// </summary>
+    public static IEnumerable<string> FindAwaitedVoters(ClusterState state, ElectionState election, IEnumerable<string> voters) =>
+        voters.Where(voter => state.SessionOf(voter) is null
+            && (ApprovalRules.MayRequireApproval(election.Policy) || election.Candidates.ContainsKey(voter)));
+
+    /// <summary>Describes what this policy waits for. Returns null if it is in effect, or if an operator has overridden it.</summary>
+    public string? DescribeWait(ClusterState state, ElectionState election, IEnumerable<string> voters)
+    {
+        if (election.IsPolicySetByOperator || Policy == election.Policy)
+        {
+            return null;
+        }
+
+        List<string> awaited = [];
+        if (!ConfiguredOtherwise.IsEmpty)
+        {
+            awaited.Add($"{OperatorRules.List(ConfiguredOtherwise)} to run with the same settings");
+        }
+
+        string[] absent = [.. FindAwaitedVoters(state, election, voters).Except(ConfiguredOtherwise).Order(StringComparer.Ordinal)];
+        if (absent.Length > 0)
+        {
+            awaited.Add($"{(absent.Length == 1 ? "voter" : "voters")} {OperatorRules.List(absent)} to return");
+        }
+
+        if (AwaitsLeader(election))
+        {
+            awaited.Add("a new leader");
+        }
+
+        if (awaited.Count > 0)
+        {
+            return string.Join(", and for ", awaited);
+        }
+
+        // Only the coordinator knows the members' releases, and which of them are late.
+        return Policy.InFormat(state.Format) == election.Policy
+            ? "every member to run a release that supports the automatic handover"
+            : "every running member to respond and report its settings";
+    }
+
     /// <summary>False if an earlier process registered the candidate and the member now runs without this election.</summary>
     private static bool IsCurrent(ClusterState state, Candidate candidate) =>
         state.SessionOf(candidate.Member) is not { } session || session.Process == candidate.Process;

@@ -84,6 +84,13 @@ public sealed record ElectionStatus
     public IReadOnlyList<string> ConfiguredOtherwise { get; init => field = value ?? []; } = [];
 
     /// <summary>
+    /// What <see cref="ConfiguredPolicy"/> waits for before it takes effect, for example <c>voter n3 to return</c>. Null if no change is
+    /// pending. For display only.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? PolicyWaitsFor { get; init; }
+
+    /// <summary>
     /// The registered candidates, as recorded in the log. Only the coordinator knows their ranks; see <see cref="Explanation"/>.
     /// </summary>
     public required IReadOnlyList<CandidateReport> Candidates { get; init; }

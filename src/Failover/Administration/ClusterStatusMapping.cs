@@ -27,7 +27,8 @@ internal static class ClusterStatusMapping
         IReadOnlyList<KeySourceProblem> keySources)
     {
         var leaseRemaining = lease?.Remaining;
-        var elections = new LazyList<ElectionStatus>(() => ElectionStatusMapping.Elections(state, keySources));
+        var elections = new LazyList<ElectionStatus>(
+            () => ElectionStatusMapping.Elections(state, keySources, state.VotersOr([.. voters.Members.Keys])));
         return new ClusterStatus
         {
             ClusterId = settings.ClusterId,

@@ -54,8 +54,9 @@ internal sealed class FailoverOperations(
     {
         ArgumentNullException.ThrowIfNull(name);
         var state = feed.State;
+        var voterNames = state.VotersOr([.. voters.Value.Members.Keys]);
         return state.Elections.TryGetValue(name, out var election)
-            ? ElectionStatusMapping.Of(state, election, feed.KeySourceProblems) with { Outage = Outage }
+            ? ElectionStatusMapping.Of(state, election, feed.KeySourceProblems, voterNames) with { Outage = Outage }
             : null;
     }
 

@@ -71,8 +71,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
             return $"An operator has set it. Run 'failover policy reset {election.Name}' to use the configured policy again";
         }
 
-        var others = state.VotersOr(members)
-            .Where(voter => state.SessionOf(voter) is null)
+        var others = ConfiguredPolicy.FindAwaitedVoters(state, election, state.VotersOr(members))
             .Union(election.Candidates.Values.Where(candidate => candidate.Policy != configured).Select(candidate => candidate.Member))
             .Order(StringComparer.Ordinal)
             .ToArray();

@@ -8,13 +8,15 @@ namespace Failover.Membership;
 internal static class ElectionStatusMapping
 {
     /// <summary>The status of every election in the state.</summary>
-    public static IReadOnlyList<ElectionStatus> Elections(ClusterState state, IReadOnlyList<KeySourceProblem>? keySources = null) =>
-        [.. state.Elections.Values.Select(election => Of(state, election, keySources ?? []))];
+    public static IReadOnlyList<ElectionStatus> Elections(
+        ClusterState state, IReadOnlyList<KeySourceProblem>? keySources = null, IReadOnlyCollection<string>? voters = null) =>
+        [.. state.Elections.Values.Select(election => Of(state, election, keySources ?? [], voters))];
 
     public static IReadOnlyDictionary<string, string> LabelsOf(SessionState? session) =>
         session?.Labels ?? System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
 
-    public static ElectionStatus Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources)
+    public static ElectionStatus Of(
+        ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources, IReadOnlyCollection<string>? voters = null)
     {
         var vacancy = VacancyReport.Of(state, election, keySources);
         var configured = ConfiguredPolicy.Of(state, election);
@@ -39,6 +41,7 @@ internal static class ElectionStatusMapping
             IsPolicySetByOperator = election.IsPolicySetByOperator,
             ConfiguredPolicy = configured?.Policy,
             ConfiguredOtherwise = configured?.ConfiguredOtherwise ?? [],
+            PolicyWaitsFor = voters is null ? null : configured?.DescribeWait(state, election, voters),
             Candidates = [.. election.Candidates.Values.Select(candidate => Of(state, election, candidate))],
             History = election.History,
             Request = election.Request,

@@ -69,6 +69,27 @@ public sealed class PolicySetTests
         Assert.All(expected.Split('|'), text => Assert.Contains(text, tool.Out.Text, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("dispatcher", "status")]
+    [InlineData("dispatcher", "policy show dispatcher")]
+    [InlineData("tenant~acme", "status")]
+    [InlineData("tenant~acme", "policy show *")]
+    public async Task Names_what_a_configured_policy_waits_for(string name, string line)
+    {
+        var election = FakeCluster.Led("n1", 5) with
+        {
+            Name = name,
+            ConfiguredPolicy = PromotionPolicy.Automatic,
+            PolicyWaitsFor = "voter n3 to return",
+        };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains("waits for voter n3 to return", tool.Out.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Removes_limits()
     {

@@ -11,7 +11,7 @@ public sealed class PolicySettingsTests
 {
     private const int JoinedChannel = 9;
 
-    private readonly CoordinatorHarness _coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
+    private CoordinatorHarness _coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
 
     private ElectionState Election => _coordinator.Log.Election;
 
@@ -50,6 +50,46 @@ public sealed class PolicySettingsTests
         _coordinator.Crash("b");
         Announce(Approved(2), "a", "c");
         Assert.Equal(Approved(), Election.Policy);
+    }
+
+    [Fact]
+    public void An_absent_witness_delays_every_change_except_the_one_from_automatic()
+    {
+        var log = new StateBuilder().Apply(new Command.OpenSession(Session("b")));
+        foreach (var member in (string[])["a", "c"])
+        {
+            log.Apply(new Command.OpenSession(Session(member)));
+            log.Apply(new Command.Register(Id(member), [new Registration("e", 0, PromotionPolicy.Automatic)]));
+        }
+
+        _coordinator = CoordinatorHarness.Settled(log.Lead("a"));
+        _coordinator.Crash("b");
+        Announce(Approved(), "a");
+        Assert.Equal((PromotionPolicy.Automatic, "c to run with the same settings"), (Election.Policy, Wait));
+
+        Announce(Approved(), "c");
+        Assert.Equal((Approved(), null), (Election.Policy, Wait));
+
+        Announce(PromotionPolicy.Automatic, "a", "c");
+        Assert.Equal((Approved(), "voter b to return"), (Election.Policy, Wait));
+
+        _coordinator.SendHello("b", incarnation: 2);
+        _coordinator.CompleteProbe(refused: false, ProcessOf("b", 2));
+        _coordinator.CommitAll();
+        Assert.Equal((Approved(), "every running member to respond and report its settings"), (Election.Policy, Wait));
+
+        _coordinator.Receive("b", new SessionMessage.Registrations([]) { IsLast = true });
+        _coordinator.CommitAll();
+        Assert.Equal((PromotionPolicy.Automatic, null), (Election.Policy, Wait));
+    }
+
+    [Fact]
+    public void The_change_from_automatic_waits_for_an_absent_voter_that_is_a_candidate()
+    {
+        Announce(Approved(), "b");
+        _coordinator.Crash("b");
+        Announce(Approved(), "a", "c");
+        Assert.Equal((PromotionPolicy.Automatic, "voter b to return"), (Election.Policy, Wait));
     }
 
     [Fact]
@@ -122,6 +162,7 @@ public sealed class PolicySettingsTests
         CrashJoined();
         _coordinator.Until(1_000);
         Assert.Equal((Approved(), null), (Election.Policy, Election.Leader));
+        Assert.Equal("a new leader", Wait);
 
         var request = _coordinator.Log.Request;
         _coordinator.Execute(new OperatorCommand.Approve("e", request.Number, request.Revision, null, false, Operator("ann", "approve")));
@@ -181,6 +222,8 @@ public sealed class PolicySettingsTests
     }
 
     private ConfiguredPolicy Configured => ConfiguredPolicy.Of(_coordinator.Log.State, Election)!;
+
+    private string? Wait => Configured.DescribeWait(_coordinator.Log.State, Election, ["a", "b", "c"]);
 
     private static SessionMessage.Registrations Announcement(PromotionPolicy policy) => new([new Registration("e", 0, policy)]) { IsLast = true };
 

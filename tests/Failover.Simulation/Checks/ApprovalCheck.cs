@@ -17,6 +17,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
 
     /// <summary>The policy that each process has registered.</summary>
     private readonly Dictionary<(string Election, Guid Process), PromotionPolicy> _configured = [];
+    private readonly HashSet<(string Election, string Member)> _everRegistered = [];
 
     public IReadOnlyDictionary<string, ElectionLedger> Elections => _elections;
 
@@ -75,6 +76,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 {
                     _elections.TryAdd(registration.Election, new ElectionLedger(registration.Policy));
                     _configured[(registration.Election, _open[c.Id.Member].Process)] = registration.Policy;
+                    _everRegistered.Add((registration.Election, c.Id.Member));
                 }
 
                 break;
@@ -324,11 +326,16 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         }
     }
 
-    /// <summary>The policy that all members have configured; null while they differ or one has no session.</summary>
+    /// <summary>
+    /// The policy that all members have configured; null while they differ or one has no session. Under the automatic policy, an absent
+    /// voter counts only if it has been a candidate.
+    /// </summary>
     private PromotionPolicy? AgreedPolicy(string election)
     {
+        var isAutomatic = _elections[election].Policy.Name == PromotionPolicy.AutomaticName;
         var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => !World.Settings.IsWitness(hostId))
             .Select(WorldSettings.NameOf)
+            .Where(voter => !isAutomatic || _open.ContainsKey(voter) || _everRegistered.Contains((election, voter)))
             .Union(_open.Where(open => _configured.ContainsKey((election, open.Value.Process))).Select(open => open.Key));
         var configured = candidates
             .Select(member =>

@@ -47,13 +47,13 @@ public sealed class PolicyReporterTests : IDisposable
     }
 
     [Fact]
-    public void A_non_voting_member_with_other_settings_is_named()
+    public void A_non_voting_member_with_other_settings_is_named_but_an_absent_witness_is_not()
     {
         var old = new Candidate("old", 0, Guid.Empty) { Policy = PromotionPolicy.Automatic };
 
         _member.Apply([new ElectionState { Name = "e0", Candidates = Ordinal.Empty<Candidate>().Add("n1", Self).Add("old", old) }]);
 
-        Assert.Contains("Waiting for n1, n2, old", Assert.Single(_member.Take()), StringComparison.Ordinal);
+        Assert.Contains("Waiting for n1, old", Assert.Single(_member.Take()), StringComparison.Ordinal);
     }
 
     private static ClusterEvent.PolicySet PolicySet(string election) =>

@@ -58,7 +58,7 @@ internal sealed class PolicySettings(
             ExamineChangedElections(plan.State);
         }
 
-        if (IsUpToDate(plan.State) || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
+        if (IsUpToDate(plan.State) || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEverySessionRegistered(plan.State))
         {
             return;
         }
@@ -103,9 +103,10 @@ internal sealed class PolicySettings(
         _checkedMembers = plan.Count == planned ? plan.State.Members : null;
     }
 
-    /// <summary>Returns the policy on which the candidates agree, or null if it is in effect or does not apply.</summary>
-    private static PromotionPolicy? FindChange(ClusterState state, ElectionState election) =>
+    /// <summary>Returns the policy on which the candidates agree, or null if it is in effect, does not apply or awaits a voter.</summary>
+    private PromotionPolicy? FindChange(ClusterState state, ElectionState election) =>
         MayNeedChange(election)
+        && !ConfiguredPolicy.FindAwaitedVoters(state, election, context.Voters).Any()
         && ConfiguredPolicy.Of(state, election) is { ConfiguredOtherwise: [] } configured
         && configured.Policy != election.Policy
             ? configured.Policy
@@ -140,13 +141,9 @@ internal sealed class PolicySettings(
         }
     }
 
-    /// <summary>
-    /// Waits for every voter, because a disconnected one may return with different settings. It also waits for every session, because a
-    /// non-voting member loses its candidacies when its session is replaced.
-    /// </summary>
-    private bool HasEveryMemberRegistered(ClusterState state) =>
-        context.Voters.All(member => state.SessionOf(member) is not null)
-        && state.Members.Values.All(member => member.Session is not { } open || context.Links.Of(open.Id) is { HasRegistered: true });
+    /// <summary>Waits for every session, because a non-voting member loses its candidacies when its session is replaced.</summary>
+    private bool HasEverySessionRegistered(ClusterState state) =>
+        state.Members.Values.All(member => member.Session is not { } open || context.Links.Of(open.Id) is { HasRegistered: true });
 
     private static Command.ChangePolicy Change(ClusterState state, ElectionState election, PromotionPolicy policy)
     {
