@@ -114,7 +114,7 @@ public sealed class BulkTests(Chromium chromium)
         await page.ChooseAsync("Policy", "automatic");
         await page.ReasonAsync("no longer critical");
         await page.SubmitBulkAsync("3 of 3 elections updated");
-        await Expect(page.Rows.Locator(".policy")).ToHaveTextAsync(["automatic", "automatic", "automatic"]);
+        await Expect(page.Rows.Locator(".policy")).ToHaveTextAsync(["automatic override", "automatic override", "automatic override"]);
 
         await view.Page.GetByLabel("Select billing-10").CheckAsync();
         await view.Page.GetByLabel("Select billing-12").CheckAsync();

@@ -57,6 +57,7 @@ public sealed class SetPolicyTests(Chromium chromium)
         var change = new OperatorCommand.SetPolicy("tenant~acme", PromotionPolicy.Automatic, new OperatorNote("alice", "a trial", "key"));
         Assert.True((await operations.ExecuteAsync(change, Token)).Done);
         await Expect(PolicyOf("tenant~*")).ToHaveTextAsync("mixed");
+        await Expect(view.Page.Locator("tbody.set .override")).ToHaveTextAsync("1 override");
         view.AssertNoFault();
 
         ILocator PolicyOf(string set) => view.Page.Locator($"tbody[data-key='set:{set}'] td.policy > span");

@@ -36,6 +36,8 @@ internal sealed record ElectionRow
 
     public required int PolicyRevision { get; init; }
 
+    public required bool IsPolicySetByOperator { get; init; }
+
     public required bool IsPaused { get; init; }
 
     [Description("The number of eligible candidates other than the leader.")]
@@ -60,6 +62,7 @@ internal sealed record ElectionRow
         NextStep = election.NextStep,
         Policy = election.Policy,
         PolicyRevision = election.PolicyRevision,
+        IsPolicySetByOperator = election.IsPolicySetByOperator,
         IsPaused = election.Pause is not null,
         Standbys = election.Candidates.Count(candidate => candidate.Excluded is null && candidate.Member != election.Leader?.Member),
         Request = election.Request is { } request && !isOutage ? RequestSummary.Of(request) : null,

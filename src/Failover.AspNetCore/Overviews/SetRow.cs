@@ -21,6 +21,9 @@ internal sealed record SetRow
     [Description("The policy that all partitions have, or null if their policies differ in any setting.")]
     public required PromotionPolicy? Policy { get; init; }
 
+    [Description("The number of partitions whose policy an operator has set.")]
+    public required int PolicyOverrides { get; init; }
+
     [Description("Whether the matching partitions follow this row.")]
     public required bool IsExpanded { get; init; }
 
@@ -31,6 +34,7 @@ internal sealed record SetRow
         Totals = ElectionTotals.Of(partitions, isOutage),
         Leaders = isOutage ? new Dictionary<string, int>() : ElectionSets.Summarize(partitions).Leaders,
         Policy = partitions.All(partition => partition.Policy == partitions[0].Policy) ? partitions[0].Policy : null,
+        PolicyOverrides = partitions.Count(partition => partition.IsPolicySetByOperator),
         IsExpanded = isExpanded,
     };
 }

@@ -23,6 +23,11 @@ internal abstract class PolicyCommand : ElectionCommand
     /// <summary>Returns the prompt for changing the policy of the given elections.</summary>
     protected abstract string PromptFor(string elections);
 
+    /// <summary>Prints further warnings before the prompt.</summary>
+    protected virtual void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
+    {
+    }
+
     protected override BulkWording WordingOf(Call call) => new(PromptFor, "changed");
 
     protected sealed override BulkStep? StepOf(Call call, ElectionStatus election)
@@ -54,6 +59,7 @@ internal abstract class PolicyCommand : ElectionCommand
             call.Printer.Grid(grid);
             WarnOfFormat(call, [election]);
             WarnOfFewerApprovals(call, [election]);
+            Warn(call, [election]);
             call.Printer.Line();
         }
 
@@ -65,6 +71,7 @@ internal abstract class PolicyCommand : ElectionCommand
         GroupedGrid.Print(call.Printer, ["CHANGE"], elections.Select(election => (election.Name, new[] { Describe(election) })));
         WarnOfFormat(call, elections);
         WarnOfFewerApprovals(call, elections);
+        Warn(call, elections);
 
         Piece Describe(ElectionStatus election) =>
             Compare(call, election).Where(setting => setting.Now != setting.Then).ToArray() is [_, ..] changes

@@ -87,6 +87,10 @@ internal sealed class PolicyOptions
         });
     }
 
+    /// <summary>Returns the specified options other than the name. The automatic policy ignores all of them.</summary>
+    public string[] FindApprovalOptions(Call call) =>
+        [.. All.Where(option => option != _name && call.Parse.GetResult(option) is { Implicit: false }).Select(option => option.Name)];
+
     /// <summary>Returns the policy with the specified options applied.</summary>
     public PromotionPolicy Apply(Call call, PromotionPolicy policy) => policy with
     {

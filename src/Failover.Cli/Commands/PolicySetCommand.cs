@@ -7,7 +7,8 @@ internal sealed class PolicySetCommand : PolicyCommand
     public PolicySetCommand()
         : base(
             "set",
-            "Changes the policy of an election. Omitted options keep their values. A policy without approval may promote immediately.",
+            "Overrides the configured policy of an election until 'policy reset'. Omitted options keep their values. " +
+            "A policy without approval may promote immediately.",
             new Example(
                 "policy set dispatcher --name operator-approved --approvals 2 --request-timeout 5m --on-timeout escalate --reason 'audit'",
                 "Two operators must approve."),
@@ -27,6 +28,22 @@ internal sealed class PolicySetCommand : PolicyCommand
         LaterKeys = group => $"Keys that the group {group} gains later do not get this policy. " +
             $"To cover them, set Failover:Elections:{group}:Promotion on every member that joins the group.",
     };
+
+    protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
+    {
+        var isAutomatic = elections.Any(election => BodyOf(call, election).Policy.Name == PromotionPolicy.AutomaticName);
+        if (isAutomatic && _options.FindApprovalOptions(call) is [_, ..] ignored)
+        {
+            call.Printer.Line(Piece.Bad(
+                $"{string.Join(", ", ignored)} will have no effect under the automatic policy. " +
+                $"To require approval, use --name {PromotionPolicy.OperatorApprovedName}."));
+        }
+
+        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : Selector.WordsOf(call);
+        call.Printer.Line(
+            Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
+            Piece.Command($"failover policy reset {selection} --reason TEXT"));
+    }
 
     protected override string PromptFor(string elections) => $"Change the policy of {elections}?";
 }

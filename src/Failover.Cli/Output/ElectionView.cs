@@ -28,7 +28,7 @@ internal static class ElectionView
 
         if (PolicyView.Configured(election) is { } configured)
         {
-            notes.Add(configured);
+            notes.Add(election.IsPolicySetByOperator ? $"{configured}; overridden by an operator" : configured);
         }
 
         return Piece.Warning(string.Join("; ", notes));

@@ -90,6 +90,23 @@ public sealed class PolicySetTests
         Assert.Contains("waits for voter n3 to return", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("dispatcher --approvals 2", true)]
+    [InlineData("* --approvals 2", true)]
+    [InlineData("dispatcher --approvals 2 --name operator-approved", false)]
+    [InlineData("dispatcher --name automatic", false)]
+    public async Task Names_the_reset_and_the_options_without_effect_before_the_prompt(string arguments, bool isIgnored)
+    {
+        var election = FakeCluster.Led("n1", 5) with { Policy = PromotionPolicy.Automatic };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member) { Answer = "n" };
+
+        Assert.Equal(1, await tool.RunAsync($"policy set {arguments} --reason x".Split(' ')));
+
+        Assert.Contains("until you run: failover policy reset dispatcher --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Equal(isIgnored, tool.Out.Text.Contains("will have no effect under the automatic policy", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Removes_limits()
     {

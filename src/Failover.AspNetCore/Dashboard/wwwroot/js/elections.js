@@ -29,9 +29,12 @@ export const electionDetails = (election, { outage, members }, times) => [
         h('div', null, h('h3', { class: 'caption' }, 'Candidates'), candidateTable(election.candidates, false, election.passedOver))))),
 ];
 
-const notes = ({ name, policy, pause, handOver, quarantined, passedOver }) => [
+const notes = ({ name, policy, isPolicySetByOperator, configuredPolicy, pause, handOver, quarantined, passedOver }) => [
   displayName(name) !== name && ['Name in commands: ', h('code', null, name)],
   ['Policy ', h('strong', null, bdi(policy.name)), `: ${policyOf(policy.name)}`, settingsOf(policy), '.'],
+  isPolicySetByOperator && [h('strong', null, 'An operator has overridden the configured policy'),
+    configuredPolicy ? [', ', bdi(configuredPolicy.name), settingsOf(configuredPolicy)] : null,
+    '. To restore it, run ', h('code', null, `failover policy reset ${name} --reason TEXT`), '.'],
   pause && ['Paused by ', bdi(pause.by.actor), pause.durationMs ? ` for ${duration(pause.durationMs)}` : ' until resumed', ': ', bdi(pause.by.reason)],
   handOver && [handOver.isResignation ? 'Resignation of ' : 'Handover from ', bdi(handOver.from),
     handOver.isResignation ? null : [' to ', handOver.target ? bdi(handOver.target) : 'the best candidate'], ', requested by ', bdi(handOver.by.actor), '.'],

@@ -31,7 +31,7 @@ export function policyFields(policy, replaced = [policy]) {
   const nameInput = choice('name', names.map(name => [name, `${name}: ${policyOf(name)}`]), policy.name);
   const approvalsInput = number('approvals', policy.approvals, 1, 5);
   return [
-    field('Policy', nameInput),
+    field('Policy', nameInput, ['Overrides the members’ settings, also in later deployments, until you run ', h('code', null, 'failover policy reset'), '.']),
     h('div', { class: 'columns tight' },
       field('Required approvals', approvalsInput),
       field('Request timeout (seconds)', number('requestTimeout', policy.requestTimeoutMs && policy.requestTimeoutMs / 1000, 1, 604_800), 'Leave empty for no timeout.')),

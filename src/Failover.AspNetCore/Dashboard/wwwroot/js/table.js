@@ -53,7 +53,7 @@ function electionRows(row, status, { isOpen, selection, times }, canSelect) {
       cell('leader', leaderOf(row, status.outage)),
       h('td', { class: 'term', title: `Term ${row.term}` }, figure(row.term)),
       cell('duration', status.outage ? '–' : h('time', { datetime: row.since, title: `Since ${timeOf(row.since)}` }, lasting(row.since))),
-      cell('policy', bdi(row.policy.name)),
+      cell('policy', [bdi(row.policy.name), row.isPolicySetByOperator ? overrideMark('override') : null]),
       cell('timeline', sparkline(row, times)),
       cell('action', status.outage ? null : actionOf(row))),
     details ? h('tr', { class: 'details' }, h('td', { colspan: COLUMNS.length + 2 }, electionDetails(details, status, times))) : null);
@@ -95,7 +95,7 @@ function setRows(set, { outage }) {
       h('td', { class: 'leader', colspan: 3, title: leaders.join(', ') },
         h('strong', null, `${figure(led)} of ${figure(elections)} led`),
         leaders.length > 0 ? ['; ', bdi(leaders.slice(0, MAX_LEADERS).join(', ')), more] : null),
-      cell('policy', policyOfSet(set)),
+      cell('policy', [policyOfSet(set), set.policyOverrides > 0 ? overrideMark(count(set.policyOverrides, 'override')) : null]),
       cell('timeline', meter(led, elections)),
       cell('action', h('button', { type: 'button', disabled: Boolean(outage) || !mayOperateAny(), 'data-do': 'set-commands', 'data-name': set.name, 'aria-label': `Commands for ${set.name}` }, 'Commands …'))));
 }
@@ -103,6 +103,8 @@ function setRows(set, { outage }) {
 const policyOfSet = ({ policy }) => (policy
   ? h('span', { title: `${policy.name}${settingsOf(policy) ?? ''}` }, bdi(policy.name))
   : h('span', { title: 'The policies of its elections differ.' }, 'mixed'));
+
+const overrideMark = text => [' ', h('small', { class: 'override', title: 'An operator has overridden the configured policy.' }, text)];
 
 const cell = (name, content) => h('td', { class: name }, content);
 
