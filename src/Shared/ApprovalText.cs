@@ -15,17 +15,28 @@ internal static class ApprovalText
     public static int CountOf(PromotionRequest request) =>
         request.Approvals.CountBy(approval => approval.Candidate).Select(count => count.Value).DefaultIfEmpty().Max();
 
-    /// <summary>For example <c>1 of 2 approvals, by alice</c>.</summary>
-    public static string Progress(PromotionRequest request) =>
-        Progress(CountOf(request), request.ApprovalsNeeded, [.. ApproversOf(request)]);
+    /// <summary>Counts the approvals of each candidate. The candidate is omitted if all approvals are for the proposed one.</summary>
+    public static string Progress(PromotionRequest request)
+    {
+        if (request.Approvals.All(approval => approval.Candidate == request.Candidate?.Member))
+        {
+            return Progress(CountOf(request), request.ApprovalsNeeded, [.. ApproversOf(request)]);
+        }
 
-    /// <inheritdoc cref="Progress(PromotionRequest)"/>
+        var counts = request.Approvals.GroupBy(approval => approval.Candidate, approval => approval.By.Actor)
+            .Select(actors => $"{actors.Key} has {Progress(actors.Count(), request.ApprovalsNeeded, [.. actors])}");
+        return string.Join("; ", counts);
+    }
+
+    /// <summary>For example <c>1 of 2 approvals, by alice</c>.</summary>
     public static string Progress(int given, int needed, IReadOnlyList<string> approvers) =>
         $"{given} of {CountText.Of(needed, "approval")}{(approvers.Count == 0 ? "" : $", by {string.Join(" and ", approvers)}")}";
 
-    /// <summary>Names the approvers, and the candidate of each one who did not choose the proposed one.</summary>
+    /// <summary>Names the approvers, and their candidates unless all of them chose the proposed one.</summary>
     public static IEnumerable<string> ApproversOf(PromotionRequest request) => request.Approvals.Select(approval =>
-        approval.Candidate == request.Candidate?.Member ? approval.By.Actor : $"{approval.By.Actor} for {approval.Candidate}");
+        approval.Candidate == request.Candidate?.Member && !ApprovalChoice.IsSplit(request)
+            ? approval.By.Actor
+            : $"{approval.By.Actor} for {approval.Candidate}");
 
     /// <summary>The progress in parentheses, after a space. Empty if one approval suffices for each request.</summary>
     public static string ProgressSuffix(IReadOnlyCollection<PromotionRequest> requests)
@@ -97,6 +108,7 @@ internal static class ApprovalText
 
         PromotionRequest[] requests = [.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()];
         return DescribeVoided(requests)
+            .Concat(ApprovalChoice.DescribeSplits(requests) is { } splits ? [splits] : [])
             .Concat(status.PendingPlans.Select(Describe))
             .Concat(PolicyText.DescribePending(status.Elections));
     }

@@ -118,9 +118,9 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
 
     private static VacancyObstacle ObstacleOf(ElectionStatus election) => election switch
     {
+        { Pause: not null } => VacancyObstacle.Pause,
         { Request.Candidate: not null, ServiceKeepsFailing: true } => VacancyObstacle.FailingService,
         { Request.Candidate: not null } => VacancyObstacle.Approval,
-        { Pause: not null } => VacancyObstacle.Pause,
         _ when election.Candidates.All(candidate => candidate.Excluded is not null) => VacancyObstacle.NoCandidate,
         _ when election.Candidates.All(candidate => candidate.Excluded is not null
             || election.PassedOver.Any(passed => passed.Session == candidate.Session)) => VacancyObstacle.Rejection,

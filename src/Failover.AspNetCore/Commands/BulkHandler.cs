@@ -3,6 +3,7 @@ using Failover.AspNetCore.Contracts;
 using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Failover.Serialization;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Commands;
@@ -29,7 +30,7 @@ internal sealed class BulkHandler(ManagementApi api)
             throw;
         }
 
-        if (plan is { Commands: [], Denied: [var first, ..] })
+        if (plan is { Commands: [], Conflicts: [], Denied: [var first, ..] })
         {
             throw new ProblemException(
                 StatusCodes.Status403Forbidden, $"you may see the selected elections, such as '{first}', but not operate any of them");
@@ -42,7 +43,8 @@ internal sealed class BulkHandler(ManagementApi api)
             : await api.Operations.ExecuteAllAsync(plan.Commands, context.RequestAborted);
         OperatorResult[] results =
         [
-            .. executed.Results.Concat(plan.Unknown.Select(name => new OperatorResult(plan.Key, OperatorOutcome.NotFound, "", name)))
+            .. executed.Results.Concat(plan.Conflicts)
+                .Concat(plan.Unknown.Select(name => new OperatorResult(plan.Key, OperatorOutcome.NotFound, "", name)))
                 .Select(result => CommandHandler.WithRequestedWording(context, WithoutOtherElections(result))),
         ];
         var done = results.Count(result => result.Done);
@@ -96,6 +98,10 @@ internal sealed class BulkHandler(ManagementApi api)
             {
                 plan.Denied.Add(election.Name);
             }
+            else if (body is BulkApproveBody approval && FindSplit(approval, election, expected, key) is { } conflict)
+            {
+                plan.Conflicts.Add(conflict);
+            }
             else
             {
                 var single = form.ToSingle(body, election, expected) with { Reason = body.Reason, DryRun = body.DryRun };
@@ -105,6 +111,24 @@ internal sealed class BulkHandler(ManagementApi api)
 
         BulkSelection.CheckCount("select", plan.Commands.Count);
         return plan;
+    }
+
+    /// <summary>Only an operator who names a candidate for reviewed revisions may disagree with an earlier approval.</summary>
+    private static OperatorResult? FindSplit(BulkApproveBody body, ElectionStatus election, ExpectedElection? expected, string key)
+    {
+        if (election.Request is not { } request || ApprovalChoice.WhyLeftOpen(request, body.Candidate) is not { } why)
+        {
+            return null;
+        }
+
+        // The coordinator reports an outdated revision.
+        if (expected is not null
+            && (body.Candidate is not null || (expected.Request, expected.Revision) != (request.Number, request.Revision)))
+        {
+            return null;
+        }
+
+        return new OperatorResult(key, OperatorOutcome.Conflict, why, election.Name, election.Term) { Request = request.Number };
     }
 
     /// <summary>The commands share their fields, so one dry run finds a mistake before it is audited for each election.</summary>
@@ -124,6 +148,8 @@ internal sealed class BulkHandler(ManagementApi api)
     private sealed record Plan(string Key, bool IsDryRun, IReadOnlyList<string> Unknown)
     {
         public List<OperatorCommand> Commands { get; } = [];
+
+        public List<OperatorResult> Conflicts { get; } = [];
 
         public List<string> Skipped { get; } = [];
 

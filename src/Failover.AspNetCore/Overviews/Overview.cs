@@ -32,7 +32,7 @@ internal sealed record Overview
     [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]
     public required IReadOnlyList<string> RegistrationWarnings { get; init; }
 
-    [Description("Messages about voided approvals, and about drains and balances that await another operator.")]
+    [Description("Messages about voided and split approvals, pending policy changes, and plans that await another operator.")]
     public required IReadOnlyList<string> ApprovalNotices { get; init; }
 
     [Description("The number of drains and balances that await another operator.")]

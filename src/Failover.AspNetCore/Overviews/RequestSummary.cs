@@ -4,7 +4,7 @@ namespace Failover.AspNetCore.Overviews;
 
 /// <summary>What an approval of a promotion request must specify, and its progress.</summary>
 internal sealed record RequestSummary(
-    long Number, int Revision, string? Candidate, int Approvals, int ApprovalsNeeded, IReadOnlyList<string> ApprovedBy)
+    long Number, int Revision, string? Candidate, int Approvals, int ApprovalsNeeded, IReadOnlyList<string> ApprovedBy, string? Offered)
 {
     public static RequestSummary Of(PromotionRequest request) => new(
         request.Number,
@@ -12,5 +12,6 @@ internal sealed record RequestSummary(
         request.Candidate?.Member,
         ApprovalText.CountOf(request),
         request.ApprovalsNeeded,
-        [.. ApprovalText.ApproversOf(request)]);
+        [.. ApprovalText.ApproversOf(request)],
+        ApprovalChoice.Offered(request));
 }

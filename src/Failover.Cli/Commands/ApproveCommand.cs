@@ -38,14 +38,34 @@ internal sealed class ApproveCommand : DecisionCommand
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
 
+    protected override string? OfferOf(Call call, PromotionRequest request) =>
+        Change.NeedsConfirmation(call) ? ApprovalChoice.Alternative([request]) : null;
+
     protected override BulkStep? StepOf(Call call, ElectionStatus election)
     {
-        var step = BulkStep.Of(BulkForms.Approve, new BulkApproveBody { Candidate = CandidateOf(call, election) }, election);
-        return step is null ? null : step with { Objection = FindObjection(call, election.Request!) };
+        var candidate = CandidateOf(call, election);
+        if (BulkStep.Of(BulkForms.Approve, new BulkApproveBody { Candidate = candidate }, election) is not { } step)
+        {
+            return null;
+        }
+
+        var objection = FindObstacle(call, election, candidate);
+        if (!MaySplit(call, candidate) && ApprovalChoice.WhyLeftOpen(election.Request!, candidate) is { } why)
+        {
+            objection ??= Conflict(election, why);
+        }
+
+        return step with { Objection = objection };
     }
 
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
+        var splits = elections.Select(election => ApprovalChoice.WhyWouldSplit(election.Request!, CandidateOf(call, election)));
+        if (Change.NeedsConfirmation(call) && splits.FirstOrDefault(why => why is not null) is { } split)
+        {
+            call.Printer.Note(Piece.Warning($"{split}."));
+        }
+
         var incomplete = elections.Select(election => election.Request!)
             .Count(request => ApprovalText.CountOf(request) + 1 < request.ApprovalsNeeded);
         if (elections.Count > 1 && incomplete > 0)
@@ -54,9 +74,46 @@ internal sealed class ApproveCommand : DecisionCommand
         }
     }
 
-    protected override CliException? FindObjection(Call call, PromotionRequest request)
+    protected override CliException? FindObjection(Call call, ElectionStatus election, string? candidate) =>
+        FindObstacle(call, election, candidate) ?? FindSplit(call, election, candidate);
+
+    /// <summary>Only an operator who names a candidate for reviewed revisions may disagree with an earlier approval.</summary>
+    private bool MaySplit(Call call, string? candidate) => candidate is not null && IsReviewed(call);
+
+    private CliException? FindSplit(Call call, ElectionStatus election, string? candidate)
     {
-        if (request.Candidate is not null || call.Get(_candidate) is not null)
+        var request = election.Request!;
+        if (MaySplit(call, candidate) || ApprovalChoice.WhyWouldSplit(request, candidate) is not { } why)
+        {
+            return null;
+        }
+
+        var (offered, chosen) = (ApprovalChoice.Offered(request), candidate ?? request.Candidate?.Member);
+        return Conflict(
+            election,
+            $"{why}. Nothing was done.",
+            $"To agree on {offered}: {call.Repeat([("--force", null), .. Pin(request.Number, request.Revision, offered)])}",
+            $"To approve {chosen} anyway: {call.Repeat(Pin(request.Number, request.Revision, chosen))}");
+    }
+
+    private static CliException Conflict(ElectionStatus election, string message, params string[] next) => new(ExitCode.Conflict, message)
+    {
+        Outcome = OperatorOutcome.Conflict,
+        Election = election.Name,
+        Request = election.Request!.Number,
+        Next = next,
+    };
+
+    private static CliException? FindObstacle(Call call, ElectionStatus election, string? candidate)
+    {
+        var request = election.Request!;
+        if (election.Pause is { } pause)
+        {
+            var resume = VacancyView.DecisionOf(call.Printer, election);
+            return Conflict(election, $"{election.Name} is paused by {pause.By.Actor}; resume it first.", resume);
+        }
+
+        if (request.Candidate is not null || candidate is not null)
         {
             return null;
         }
@@ -79,6 +136,11 @@ internal sealed class ApproveCommand : DecisionCommand
     {
         var shown = ElectionNames.Display(election);
         var action = (candidate ?? proposed) is { } name ? $"promote {name} in {shown}" : $"decide on {shown}";
+        if (candidate is not null && proposed is not null && candidate != proposed)
+        {
+            action += $" (--candidate {candidate}) instead of the proposed {proposed}";
+        }
+
         var isForced = Change.IsForced(call);
         return Plan.ForElection(
             election,

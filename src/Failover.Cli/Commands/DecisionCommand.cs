@@ -98,7 +98,8 @@ internal abstract class DecisionCommand : ElectionCommand
             };
         }
 
-        if (FindObjection(call, request) is { } objection)
+        candidate ??= OfferOf(call, request);
+        if (FindObjection(call, election, candidate) is { } objection)
         {
             throw objection;
         }
@@ -109,11 +110,11 @@ internal abstract class DecisionCommand : ElectionCommand
     protected sealed override Plan? MakePlan(Call call, string election) =>
         GivenRevision(call) is { } given ? MakePinnedPlan(call, election, given.Number, given.Revision, CandidateOf(call)) : null;
 
-    protected sealed override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election)
+    protected sealed override IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election)
     {
         if (error.Outcome != OperatorOutcome.Stale || election.Request is not { } request)
         {
-            return base.Advise(call, error, election);
+            return base.Advise(call, plan, error, election);
         }
 
         Show(call, election, request);
@@ -121,12 +122,18 @@ internal abstract class DecisionCommand : ElectionCommand
         [
             $"Request {Words.Number(request.Number)} is now at revision {Words.Number(request.Revision)}. Review its evidence. " +
             "To repeat your decision:",
-            call.Repeat([.. Pin(request.Number, request.Revision)]),
+            call.Repeat([.. Pin(request.Number, request.Revision, (plan.Body as ApproveBody)?.Candidate)]),
         ];
     }
 
     /// <summary>Returns an error with better advice than the cluster would give, or null.</summary>
-    protected virtual CliException? FindObjection(Call call, PromotionRequest request) => null;
+    protected virtual CliException? FindObjection(Call call, ElectionStatus election, string? candidate) => null;
+
+    /// <summary>Returns the candidate that the prompt offers instead of the proposed one, or null.</summary>
+    protected virtual string? OfferOf(Call call, PromotionRequest request) => null;
+
+    /// <summary>Whether the operator reviews the requests at a prompt, or has listed their revisions.</summary>
+    protected bool IsReviewed(Call call) => Change.NeedsConfirmation(call) || _pinned.IsSet(call);
 
     /// <summary>Prints warnings before the prompt. Each election has an open request.</summary>
     protected virtual void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
@@ -137,15 +144,15 @@ internal abstract class DecisionCommand : ElectionCommand
     /// <remarks><c>candidate</c> is the operator's choice, if any. <c>proposed</c> is null if the request was not looked up.</remarks>
     protected abstract Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed);
 
-    private static (string Option, string? Value)[] Pin(long request, int revision) =>
-        [("--request", Words.Number(request)), ("--revision", Words.Number(revision))];
+    protected static (string Option, string? Value)[] Pin(long request, int revision, string? candidate) =>
+        [("--candidate", candidate), ("--request", Words.Number(request)), ("--revision", Words.Number(revision))];
 
     /// <summary>Returns the revision that <c>--request</c> and <c>--revision</c> name, or null if they are omitted.</summary>
     private RequestRevision? GivenRevision(Call call) =>
         call.Get(_request) is { } number && call.Get(_revision) is { } revision ? new RequestRevision(number, revision) : null;
 
     private Plan MakePinnedPlan(Call call, string election, long number, int revision, string? candidate, string? proposed = null) =>
-        MakePlan(call, election, number, revision, candidate, proposed) with { Pins = Pin(number, revision) };
+        MakePlan(call, election, number, revision, candidate, proposed) with { Pins = Pin(number, revision, candidate) };
 
     private static void Show(Call call, ElectionStatus election, PromotionRequest request)
     {

@@ -107,7 +107,7 @@ internal abstract class ElectionCommand : ClusterCommand
             string[] candidates = [.. election.Candidates.Select(candidate => candidate.Member)];
             return CandidateOf(call, election) is { } named && !candidates.Contains(named)
                 ? [Spelling.Suggest(named, candidates, "candidate")]
-                : [$"Now: {ElectionView.Headline(election).Text}.", .. Advise(call, error, election)];
+                : [$"Now: {ElectionView.Headline(election).Text}.", .. Advise(call, plan, error, election)];
         }
         catch (CliException)
         {
@@ -117,7 +117,8 @@ internal abstract class ElectionCommand : ClusterCommand
     }
 
     /// <summary>Returns the next steps for the election's current state.</summary>
-    protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) => [NextStepOf(call, election)];
+    protected virtual IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
+        [NextStepOf(call, election)];
 
     /// <summary>Whether the election has a leader that one operator cannot replace, by a handover or by force.</summary>
     protected static bool NeedsSeveralOperators(ElectionStatus election) =>
@@ -127,7 +128,7 @@ internal abstract class ElectionCommand : ClusterCommand
     protected IReadOnlyList<string> AdviseResignation(Call call, ElectionStatus election)
     {
         var arguments = call.Printer.ArgumentsOf(election.Name);
-        var candidate = CandidateOf(call, election) is { } name ? $" --candidate {ShellWords.Quote(name)}" : "";
+        var candidate = VacancyView.CandidateOption(CandidateOf(call, election));
         return
         [
             $"To replace the leader, make it resign: failover resign {arguments} --reason TEXT",

@@ -44,10 +44,10 @@ internal sealed class HandOverCommand : ElectionCommand
 
     protected override Plan MakePlan(Call call, string election) => MakePlan(call, election, CandidateOf(call));
 
-    protected override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
+    protected override IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
         error.Outcome == OperatorOutcome.Conflict && NeedsSeveralOperators(election)
             ? AdviseResignation(call, election)
-            : base.Advise(call, error, election);
+            : base.Advise(call, plan, error, election);
 
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,

@@ -79,10 +79,10 @@ internal abstract class PolicyCommand : ElectionCommand
                 : Piece.Quiet("unchanged");
     }
 
-    protected sealed override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
+    protected sealed override IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
         error.Outcome == OperatorOutcome.Stale
             ? ["To see the current policy:", $"failover policy show {call.Printer.ArgumentsOf(election.Name)}"]
-            : base.Advise(call, error, election);
+            : base.Advise(call, plan, error, election);
 
     private IEnumerable<(string Option, string Now, string Then)> Compare(Call call, ElectionStatus election) =>
         PolicyView.Settings(election.Policy)

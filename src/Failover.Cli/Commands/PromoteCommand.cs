@@ -99,7 +99,7 @@ internal sealed class PromoteCommand : ElectionCommand
     protected override Plan? MakePlan(Call call, string election) =>
         call.Get(_term) is { } given ? MakePlan(call, election, call.Get(_candidate), given) : null;
 
-    protected override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
+    protected override IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
         (error.Outcome, election.Leader) switch
         {
             (OperatorOutcome.Stale, _) => ["To retry in the current term:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
@@ -110,7 +110,7 @@ internal sealed class PromoteCommand : ElectionCommand
                 $"failover hand-over {call.Printer.ArgumentsOf(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
                 "To depose a hung leader, add --force.",
             ],
-            _ => base.Advise(call, error, election),
+            _ => base.Advise(call, plan, error, election),
         };
 
     private Plan MakePlan(Call call, string election, string candidate, long term) =>

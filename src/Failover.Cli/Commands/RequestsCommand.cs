@@ -47,7 +47,7 @@ internal sealed class RequestsCommand : CliCommand
         }
         else if (requests.Count > 0)
         {
-            RequestView.List(call.Printer, requests, call.Clock);
+            RequestView.List(call.Printer, [.. elections.Where(election => election.Request is not null)], call.Clock);
         }
         else
         {
@@ -77,6 +77,11 @@ internal sealed class RequestsCommand : CliCommand
         else if (election.Request is { } request)
         {
             RequestView.Print(call.Printer, election, request, call.Clock);
+            if (election.Pause is not null || ApprovalChoice.Alternative([request]) is not null)
+            {
+                call.Printer.Line();
+                call.Printer.Line("Next step: ", Piece.Command(VacancyView.DecisionOf(call.Printer, election)));
+            }
         }
         else
         {

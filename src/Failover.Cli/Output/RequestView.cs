@@ -3,8 +3,10 @@ namespace Failover.Cli.Output;
 /// <summary>Prints promotion requests.</summary>
 internal static class RequestView
 {
-    public static void List(Printer printer, IReadOnlyList<PromotionRequest> requests, TimeProvider clock)
+    /// <summary>Lists the requests of elections that each have one.</summary>
+    public static void List(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock)
     {
+        PromotionRequest[] requests = [.. elections.Select(election => election.Request!)];
         var grid = new Grid("REQUEST", "REVISION", "ELECTION", "CANDIDATE", "APPROVALS", "OPENED", "WHY")
         {
             Optional = ["REVISION", "APPROVALS", "OPENED"],
@@ -22,17 +24,23 @@ internal static class RequestView
         }
 
         printer.Grid(grid);
-        PrintVoided(printer, requests);
+        PrintNotices(printer, requests);
         printer.Line();
         if (requests.Any(request => request.Candidate is null))
         {
             printer.Line(Piece.Warning($"If no candidate is eligible, first {ApprovalText.CandidateStep}."));
         }
 
-        printer.Line("Review and decide: ", Piece.Command($"failover approve {printer.ArgumentsOf(requests[0].Election)}"));
-        if (requests.Count > 1)
+        foreach (var election in elections.DistinctBy(election => election.Pause is null))
         {
-            printer.Line("Approve several together: ", Piece.Command("failover approve --all"));
+            var purpose = election.Pause is null ? "Review and decide: " : "A paused election must be resumed first: ";
+            printer.Line(purpose, Piece.Command(VacancyView.DecisionOf(printer, election)));
+        }
+
+        if (elections.Count(election => election.Pause is null) > 1)
+        {
+            var candidate = VacancyView.CandidateOption(ApprovalChoice.Alternative(requests));
+            printer.Line("Approve several together: ", Piece.Command($"failover approve --all{candidate}"));
         }
     }
 
@@ -49,14 +57,19 @@ internal static class RequestView
     public static void Summarize(Printer printer, IReadOnlyList<PromotionRequest> requests)
     {
         PrintEssentials(printer, requests);
-        PrintVoided(printer, requests);
+        PrintNotices(printer, requests);
     }
 
-    private static void PrintVoided(Printer printer, IReadOnlyList<PromotionRequest> requests)
+    private static void PrintNotices(Printer printer, IReadOnlyList<PromotionRequest> requests)
     {
         foreach (var sentence in ApprovalText.DescribeVoided(requests))
         {
             printer.Line(Piece.Warning(sentence));
+        }
+
+        if (ApprovalChoice.DescribeSplits(requests) is { } splits)
+        {
+            printer.Line(Piece.Warning(splits));
         }
     }
 
@@ -144,7 +157,7 @@ internal static class RequestView
             Proposal(request));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
-            $"approvals: {Count(request)}");
+            $"approvals: {CountByCandidate(request)}");
         printer.Line("approval needed: ", DisplayText.Of(request.Why));
         if (request.IsEscalated || request.IsTimedOut)
         {
@@ -159,7 +172,7 @@ internal static class RequestView
                 $"{Words.Time(approval.At)}{(approval.By.Reason is null ? "" : $": {approval.By.Reason}")}");
         }
 
-        PrintVoided(printer, [request]);
+        PrintNotices(printer, [request]);
         printer.Line();
         printer.Line("cause of the vacancy: ", election.WhyVacant ?? VacancyText.WhileVacant(request.Evidence.Cause));
         Print(printer, request.Evidence, election.PassedOver);
@@ -217,6 +230,13 @@ internal static class RequestView
 
     private static string Approvals(PromotionRequest request) =>
         request.Approvals.Count == 0 ? Count(request) : $"{Count(request)} ({string.Join(", ", ApprovalText.ApproversOf(request))})";
+
+    private static string CountByCandidate(PromotionRequest request)
+    {
+        var counts = request.Approvals.CountBy(approval => approval.Candidate)
+            .Select(count => $"{Words.Number(count.Value)} of {Words.Number(request.ApprovalsNeeded)} for {count.Key}");
+        return request.Approvals.Count == 0 ? Count(request) : string.Join(", ", counts);
+    }
 
     private static string Count(PromotionRequest request) =>
         $"{Words.Number(ApprovalText.CountOf(request))} of {Words.Number(request.ApprovalsNeeded)}";

@@ -29,7 +29,7 @@ internal static class VacancyView
             }
 
             selection = selection is null || cause.Count == 1 ? printer.ArgumentsOf(cause.Election) : selection;
-            printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}"));
+            printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}{CandidateOption(cause.Candidate)}"));
         }
     }
 
@@ -47,7 +47,7 @@ internal static class VacancyView
     public static void Print(Printer printer, ElectionStatus election, TimeProvider clock)
     {
         var vacancy = Piece.Bad(ElectionView.Vacancy(election, clock));
-        if (election.Request is { Candidate: { } candidate } request)
+        if (election is { Request: { Candidate: { } candidate } request, Pause: null })
         {
             printer.Line(
                 vacancy,
@@ -62,7 +62,12 @@ internal static class VacancyView
             }
 
             var purpose = election.ServiceKeepsFailing ? "After you have fixed the error" : "Review and decide";
-            printer.Line($"  {purpose}: ", Piece.Command($"failover approve {printer.ArgumentsOf(election.Name)}"));
+            printer.Line($"  {purpose}: ", Piece.Command(DecisionOf(printer, election)));
+            if (ApprovalChoice.IsSplit(request))
+            {
+                printer.Line("  To resolve the split: ", Piece.Command($"failover requests {printer.ArgumentsOf(election.Name)}"));
+            }
+
             return;
         }
 
@@ -73,6 +78,14 @@ internal static class VacancyView
             printer.Line("  Next step: ", Piece.Command(next));
         }
     }
+
+    /// <summary>Returns the command that advances the open request of an election.</summary>
+    public static string DecisionOf(Printer printer, ElectionStatus election) => election.Pause is null
+        ? $"failover approve {printer.ArgumentsOf(election.Name)}{CandidateOption(ApprovalChoice.Alternative([election.Request!]))}"
+        : $"failover resume {printer.ArgumentsOf(election.Name)}";
+
+    /// <summary>Returns the option that names a candidate, after a space. Empty without a candidate.</summary>
+    public static string CandidateOption(string? member) => member is null ? "" : $" --candidate {ShellWords.Quote(member)}";
 
     /// <summary>Returns the command line for a next step from the cluster, which has the election's stored name.</summary>
     public static string CommandOf(Printer printer, string election, string nextStep)
@@ -87,6 +100,12 @@ internal static class VacancyView
         if (election.Leader is not null)
         {
             return null;
+        }
+
+        // An earlier release advises an approval during a pause.
+        if (election is { Request.Candidate: not null, Pause: not null })
+        {
+            return DecisionOf(printer, election);
         }
 
         if (election.NextStep is { } next)

@@ -73,6 +73,12 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return DescribeUnjoined(state, election, keySources);
         }
 
+        // A request stays open during a pause, but cannot be approved.
+        if (election.Pause is { } pause)
+        {
+            return new Obstacle($"it is {VacancyText.Of(pause)}", $"resume {election.Name}");
+        }
+
         if (election.Request is { Candidate: null } blocked)
         {
             var excluded = election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is not null);
@@ -84,15 +90,11 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         if (election.Request is { } request)
         {
-            var step = HasServiceFailedRepeatedly(election) ? explain : $"approve {election.Name}";
+            var approve = $"approve {election.Name}{ApprovalChoice.CandidateOption([request])}";
+            var step = HasServiceFailedRepeatedly(election) ? explain : approve;
             var failure = ApprovalText.FailureSuffix(request);
             var proposal = failure.Length == 0 ? "" : $", and proposes {request.Candidate?.Member}{failure}";
             return new Obstacle($"request {request.Number} is awaiting approval{proposal}", step);
-        }
-
-        if (election.Pause is { } pause)
-        {
-            return new Obstacle($"it is {VacancyText.Of(pause)}", $"resume {election.Name}");
         }
 
         if (election.HandOver is not null)

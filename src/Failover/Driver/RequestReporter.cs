@@ -84,7 +84,8 @@ internal sealed class RequestReporter(DriverContext context, ILogger logger)
     private ElectionChange Describe(ClusterState state, PromotionRequest request, RequestStep change)
     {
         var (election, number) = (request.Election, request.Number);
-        var (candidate, given, needed) = (request.Candidate?.Member ?? "no candidate", request.Approvals.Count, request.ApprovalsNeeded);
+        var candidate = request.Candidate?.Member ?? "no candidate";
+        var (given, needed) = (ApprovalText.CountOf(request), request.ApprovalsNeeded);
         var (term, why) = (state.TermAfter(request.Term), LogText.Of(request.Why));
         return change switch
         {

@@ -20,6 +20,9 @@ internal sealed record VacancyLine
     [Description("The command to run next: approve, resume or explain.")]
     public required string Command { get; init; }
 
+    [Description("The candidate to name in the approval, because an operator has approved it instead of the proposed one; or null.")]
+    public string? Candidate { get; init; }
+
     [Description("The number of elections that the command applies to.")]
     public required int Count { get; init; }
 
@@ -33,6 +36,9 @@ internal sealed record VacancyLine
         Vacancy = summary.Cause,
         Member = summary.Member,
         Command = summary.Command,
+        Candidate = summary.Obstacle == VacancyObstacle.Approval
+            ? ApprovalChoice.Alternative([.. summary.Elections.Select(election => election.Request!)])
+            : null,
         Count = summary.Elections.Count,
         Election = summary.Elections[0].Name,
     };

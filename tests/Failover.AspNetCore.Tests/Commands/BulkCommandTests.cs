@@ -213,6 +213,27 @@ public sealed class BulkCommandTests
         Assert.Contains("Elections: 1 in total, 1 done, 0 failed", Assert.Single(log.Of(5020)), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, null, OperatorOutcome.Conflict)]
+    [InlineData(false, "n2", OperatorOutcome.Conflict)]
+    [InlineData(false, "n3", OperatorOutcome.Done)]
+    [InlineData(true, null, OperatorOutcome.Conflict)]
+    [InlineData(true, "n2", OperatorOutcome.Done)]
+    public async Task Only_a_reviewed_and_named_candidate_splits_the_approvals(bool isReviewed, string? candidate, OperatorOutcome outcome)
+    {
+        await using var host = await OperatorHost.StartAsync();
+        var request = Samples.Status.Elections[0].Request!;
+        request = request with { Approvals = [request.Approvals[0] with { Candidate = "n3" }] };
+        host.Operations.Change(status => status with { Elections = [status.Elections[0] with { Request = request }] });
+        var reviewed = $$""" "expected": [{"election": "orders", "request": {{request.Number}}, "revision": {{request.Revision}}}] """;
+        var choice = candidate is null ? "" : $""", "candidate": "{candidate}" """;
+
+        var result = await BulkAsync(host, "approve", $"{{{(isReviewed ? reviewed : All)}{choice}}}");
+
+        Assert.Equal(outcome, Assert.Single(result.Results).Outcome);
+        Assert.Equal(outcome == OperatorOutcome.Done, Executed(host).Any());
+    }
+
     private static IEnumerable<OperatorCommand> Executed(OperatorHost host) => host.Operations.Commands.Where(command => !command.DryRun);
 
     private static string[] AddElections(OperatorHost host, int count)

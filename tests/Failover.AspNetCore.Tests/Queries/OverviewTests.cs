@@ -86,7 +86,7 @@ public sealed class OverviewTests : IAsyncLifetime
     public async Task A_last_leader_that_is_no_longer_a_member_is_named_and_shown_as_down()
     {
         var history = Requested.History[0] with { Leader = new("web1", 1) };
-        Show(Led, Requested with { Cause = VacancyCause.CrashConfirmed, History = [history] });
+        Show(Led, Requested with { Cause = VacancyCause.CrashConfirmed, History = [history], Pause = null });
 
         var overview = await ReadAsync("overview");
 

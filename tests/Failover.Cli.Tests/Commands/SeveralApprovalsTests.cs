@@ -124,6 +124,106 @@ public sealed class SeveralApprovalsTests
         Assert.Equal(expected is not null, tool.Out.Text.Contains($"This lowers the required approvals {expected}", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("status", "failover approve --member n1 --candidate n3")]
+    [InlineData("status", "failover approve 'tenant~0' --candidate n3")]
+    [InlineData("status", "(n3 has 1 of 2 approvals, by alice)")]
+    [InlineData("requests", "failover approve --all --candidate n3")]
+    [InlineData("requests tenant~0", "failover approve 'tenant~0' --candidate n3")]
+    public async Task Hints_offer_the_approved_candidate_without_force(string line, string expected)
+    {
+        await using var member = await StartAsync(Tenants(ForcedAlternative()));
+
+        var output = await RunAsync(member, line);
+
+        Assert.Contains(expected, output, StringComparison.Ordinal);
+        Assert.DoesNotMatch("failover approve.*--force", output);
+    }
+
+    [Theory]
+    [InlineData("", "n3", "promote n3 in tenant~0 (--candidate n3) instead of the proposed n2?")]
+    [InlineData(" --candidate n2", "n2", "approving n2 would split the approvals")]
+    [InlineData(" --candidate n3 --yes", "n3", "")]
+    [InlineData(" --request 7 --revision 2 --yes", null, "")]
+    public async Task The_prompt_offers_the_approved_candidate_and_an_explicit_choice_stands(string options, string? sent, string shown)
+    {
+        await using var member = await StartAsync(Tenants(ForcedAlternative()));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(0, await tool.RunAsync($"approve tenant~0{options}".Split(' ')));
+
+        var body = Assert.Single(member.Acts).Json;
+        Assert.Equal((sent, false), ((string?)body["candidate"], (bool?)body["force"] ?? false));
+        Assert.Contains(shown, tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_retry_of_a_stale_approval_keeps_the_offered_candidate()
+    {
+        await using var member = await StartAsync(Tenants(ForcedAlternative()));
+        member.Always("POST elections/tenant~0/approve", Reply.Problem(409, OperatorOutcome.Stale, "revised"));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(4, await tool.RunAsync("approve", "tenant~0"));
+
+        Assert.Contains("--candidate n3 --request 7 --revision 2", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("tenant~0 --yes", "(?s)agree on n3: .*--candidate n3 --request 7 --revision 2.*anyway: .*--candidate n2 --request 7")]
+    [InlineData("tenant~0 --candidate n2 --yes", "n3 is already approved by alice")]
+    [InlineData("--all --yes", "(?s)use --candidate n3.*Not approved: 3 of 3 requests")]
+    [InlineData("--requests 7:2 --yes", "use --candidate n3")]
+    public async Task An_unintended_split_is_a_conflict(string arguments, string expected)
+    {
+        await using var member = await StartAsync(Tenants(ForcedAlternative()));
+        var tool = new Tool(member);
+
+        Assert.Equal(4, await tool.RunAsync($"approve {arguments}".Split(' ')));
+
+        Assert.Empty(member.Acts);
+        Assert.Matches(expected, tool.Out.Text + tool.Error.Text);
+    }
+
+    [Theory]
+    [InlineData("status", 2, "n3 has 1 of 2 approvals, by alice; n2 has 1 of 2 approvals, by bob", "failover reject tenant~0")]
+    [InlineData("requests", 2, "1 of 2 (alice for n3, bob for n2)", "failover reject tenant~0")]
+    [InlineData("requests tenant~0", null, "1 of 2 for n3, 1 of 2 for n2", "failover policy set tenant~0 --approvals 1")]
+    public async Task A_split_is_counted_by_candidate_and_names_the_way_out(string line, int? rankOfN3, string counts, string remedy)
+    {
+        var request = ForcedAlternative();
+        await using var member = await StartAsync(Tenants(request with
+        {
+            Approvals = [.. request.Approvals, ByAlice with { By = new OperatorNote("bob", null, "other") }],
+            Evidence = request.Evidence with { Candidates = [FakeCluster.Candidate("n2", 1), FakeCluster.Candidate("n3", rankOfN3)] },
+        }));
+
+        var output = await RunAsync(member, line);
+
+        Assert.Contains(counts, output, StringComparison.Ordinal);
+        Assert.Contains(remedy, output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("status", 0)]
+    [InlineData("requests", 0)]
+    [InlineData("requests tenant~0", 0)]
+    [InlineData("approve tenant~0 --yes", 4)]
+    public async Task The_request_of_a_paused_election_advises_resume(string line, int exitCode)
+    {
+        var status = Tenants(Request());
+        await using var member = await StartAsync(
+            status with { Elections = [.. status.Elections.Select(election => election with { Pause = new Pause(ByAlice.By, null) })] });
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains("failover resume 'tenant~0'", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("failover approve", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    private static PromotionRequest ForcedAlternative() => Request() with { Approvals = [ByAlice with { Candidate = "n3", Force = true }] };
+
     private static PromotionRequest Request() => FakeCluster.Request(revision: 2, number: 7, "n2") with { ApprovalsNeeded = 2 };
 
     private static ClusterStatus Tenants(PromotionRequest request) => new FakeCluster().Status with

@@ -15,13 +15,13 @@ public sealed class HostileTextTests
     [InlineData("requests")]
     [InlineData("requests dispatcher")]
     [InlineData("explain dispatcher")]
-    [InlineData("approve dispatcher --yes")]
-    [InlineData("hand-over dispatcher --yes")]
+    [InlineData("approve dispatcher --yes", 4)]
+    [InlineData("hand-over dispatcher --yes", 4)]
     [InlineData("policy show dispatcher")]
     [InlineData("audit list")]
     [InlineData("status -o json")]
     [InlineData("audit export")]
-    public async Task No_control_sequence_reaches_the_terminal(string line)
+    public async Task No_control_sequence_reaches_the_terminal(string line, int exitCode = 0)
     {
         await using var member = await FakeMember.StartAsync(HostileCluster());
         member.Always("POST elections/dispatcher/hand-over", Reply.Problem(409, OperatorOutcome.Conflict, Hostile));
@@ -29,7 +29,7 @@ public sealed class HostileTextTests
 
         var code = await tool.RunAsync(line.Split(' '));
 
-        Assert.Equal(line.StartsWith("hand-over", StringComparison.Ordinal) ? 4 : 0, code);
+        Assert.Equal(exitCode, code);
         var shown = tool.Out.Text + tool.Error.Text;
         Assert.Contains("evil", shown, StringComparison.Ordinal);
         Assert.DoesNotContain(shown, letter => letter != '\n' && (char.IsControl(letter) || letter is '\u202e' or '\u2028'));

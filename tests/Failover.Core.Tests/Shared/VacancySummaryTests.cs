@@ -149,7 +149,7 @@ public sealed class VacancySummaryTests
     [InlineData("", "", "0 of 2 approvals")]
     [InlineData("ann:b", "ann:b", "1 of 2 approvals, by ann")]
     [InlineData("", "ann:b", "1 with 1 of 2 approvals, by ann; 1 with 0 of 2 approvals")]
-    [InlineData("ann:b bob:c", "ann:b bob:c", "1 of 2 approvals, by ann and bob for c")]
+    [InlineData("ann:b bob:c", "ann:b bob:c", "b has 1 of 2 approvals, by ann; c has 1 of 2 approvals, by bob")]
     public void Requests_that_need_several_approvals_show_their_count_and_approvers(string first, string second, string expected)
     {
         var line = Assert.Single(VacancySummary.Of(Status(ApprovedBy(first), ApprovedBy(second))));

@@ -125,6 +125,18 @@ public sealed class BatchedAlertTests
     }
 
     [Theory]
+    [InlineData("tenant~a", "failover resume tenant~a")]
+    [InlineData("tenant~a tenant~b", "failover approve tenant~b")]
+    public void A_paused_request_is_not_advised_for_approval(string elections, string advice)
+    {
+        _scene.Crash(elections.Split(' '));
+        _scene.OpenRequest(elections.Split(' '));
+        _scene.Pause("tenant~a", "a move");
+
+        Assert.EndsWith(advice, _scene.Until(30)[0].Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(true, "the key source is failing", "wait until the key source works", "Fix the key source first. To see where it fails")]
     [InlineData(false, "crash confirmed", "start a replica or make one eligible", "To see why")]
     public void A_request_without_a_candidate_is_not_reported_as_ready_for_approval(

@@ -109,7 +109,9 @@ internal sealed class ElectionExplainer(
 
         if (VacancyReport.HasServiceFailedRepeatedly(election))
         {
-            var then = election.Request is null ? "" : $" Then run 'failover approve {election.Name}'.";
+            var then = election is { Request: { } open, Pause: null }
+                ? $" Then run 'failover approve {election.Name}{ApprovalChoice.CandidateOption([open])}'."
+                : "";
             yield return "The service keeps failing, so the next leader will probably fail as well. "
                 + $"Fix the error that the log of {election.Last?.Leader.Member} shows as event 1202.{then}";
         }
@@ -149,8 +151,12 @@ internal sealed class ElectionExplainer(
             var proposed = request.Candidate is { } candidate ? candidate.Member + ApprovalText.FailureSuffix(request) : "no candidate";
             var approvers = request.Approvals.Count == 0
                 ? "no operator"
-                : string.Join(", ", request.Approvals.Select(approval => approval.By.Actor));
+                : string.Join(", ", ApprovalText.ApproversOf(request));
             yield return $"Request {request.Number}, revision {request.Revision}, proposes {proposed}; approved by {approvers}.";
+            if (ApprovalChoice.DescribeSplits([request]) is { } split)
+            {
+                yield return split;
+            }
         }
 
         foreach (var quarantine in election.Quarantined.Values)

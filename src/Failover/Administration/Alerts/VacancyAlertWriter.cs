@@ -157,7 +157,10 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             return $" To see the error, run: failover explain {failed.Name}";
         }
 
-        if (Array.Find(elections, election => election is { Pause: not null, Request: null }) is { Pause: { } pause } paused)
+        // A paused request must not displace the advice for those that can be approved.
+        var hasApprovable = elections.Any(election => election.Pause is null && CanBeApproved(election));
+        var paused = Array.Find(elections, election => election.Pause is not null && (election.Request is null || !hasApprovable));
+        if (paused is { Pause: { } pause })
         {
             return $" {NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}";
         }
@@ -169,13 +172,14 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
 
     private static string AdviseOnBatch(ElectionStatus[] elections)
     {
-        ElectionStatus[] approvable = [.. elections.Where(CanBeApproved)];
+        ElectionStatus[] approvable = [.. elections.Where(election => election.Pause is null && CanBeApproved(election))];
         if (approvable.Length == 0)
         {
             return $" To see why, run: failover explain {elections[0].Name}";
         }
 
-        return $"{DescribeOperators(approvable)} To review and decide, run: failover approve {SelectionOf(approvable)}";
+        var candidate = ApprovalChoice.CandidateOption([.. approvable.Select(election => election.Request!)]);
+        return $"{DescribeOperators(approvable)} To review and decide, run: failover approve {SelectionOf(approvable)}{candidate}";
     }
 
     private static string DescribeOperators(ElectionStatus[] approvable)

@@ -29,7 +29,7 @@ const withSuccessor = {
 const VERBS = {
   'approve': {
     done: 'approved', noun: 'request', text: PINNED,
-    applies: row => row.request?.candidate, pin: request, fields: () => [reason(false)],
+    applies: row => row.request?.candidate && !row.isPaused, pin: request, fields: () => [reason(false)],
   },
   'reject': {
     done: 'rejected', noun: 'request', text: `${PINNED} A rejected candidate is not proposed again during this vacancy.`,

@@ -1,6 +1,7 @@
 // What operators may do: for each command its words, its fields, and the body that is sent. What a command names (request, revision,
 // term) is what was shown when its dialog was opened.
 
+import { offeredCandidate } from './approvals.js';
 import { balance } from './balance.js';
 import { isOut } from './candidates.js';
 import { bdi, h } from './dom.js';
@@ -34,7 +35,8 @@ export const commands = {
     title: election => ['Approve a leader for ', bdi(displayName(election.name))],
     text: ({ request }) => `Request ${request.number}, revision ${request.revision}. The candidate is promoted once it has ${count(request.approvalsNeeded, 'approval')}.${approvalsOf(request)}`,
     fields: ({ request }) => [
-      field('Candidate', choice('candidate', request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]), request.candidate?.member)),
+      field('Candidate', choice('candidate', request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]), offeredCandidate(request)),
+        request.approvals.length > 0 ? 'Approvals of different candidates do not add up, and you cannot change yours.' : null),
       tick('force', 'Force, even if the candidate is ineligible (requires a reason)', false),
       reason(false),
     ],
@@ -189,7 +191,8 @@ export function changedSince(verb, shown, now) {
   if (verb === 'approve' || verb === 'reject') {
     return now.request?.number !== shown.request.number ? `Request ${shown.request.number} has been closed.`
       : now.request.revision !== shown.request.revision ? `The request has changed: it is now at revision ${now.request.revision}. Close this dialog and review it.`
-        : null;
+        : now.request.approvals.length > shown.request.approvals.length ? `The request has a new approval.${approvalsOf(now.request)}`
+          : null;
   }
   if (verb === 'policy') {
     return now.policyRevision === shown.policyRevision ? null : `The policy has changed: it is now at revision ${now.policyRevision}. Close this dialog and review it.`;

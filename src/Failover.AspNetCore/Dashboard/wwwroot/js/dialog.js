@@ -113,7 +113,7 @@ async function tell(verb, result, released) {
     return;
   }
   const vacant = await leftVacant(released);
-  const requested = vacant.filter(row => row.request);
+  const requested = vacant.filter(row => row.request && !row.isPaused);
   const problem = vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : `${count(vacant.length, 'election')} have no leader`;
   toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, but ${problem}` : ''}`,
     sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result),

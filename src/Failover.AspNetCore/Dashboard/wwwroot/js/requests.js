@@ -1,10 +1,11 @@
 // Promotion requests, with what speaks for and against them.
 
 import { h, bdi } from './dom.js';
+import { approvalCounts, offeredCandidate } from './approvals.js';
 import { candidateTable } from './candidates.js';
 import { displayName } from './keys.js';
 import { forElection } from './permissions.js';
-import { ago, causeOf, count, duration, reachabilityOf, sentence, session, timeOf, vacancyOf, vacantFor } from './words.js';
+import { ago, causeOf, duration, reachabilityOf, sentence, session, timeOf, vacancyOf, vacantFor } from './words.js';
 
 /** A vacancy without a request: its duration and cause, and the command that ends it. */
 export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${displayName(election.name)} has no leader` },
@@ -25,15 +26,16 @@ const headline = election => h('p', { class: 'vacancy' }, bdi(displayName(electi
 export function requestCard(election) {
   const request = election.request;
   const evidence = request.evidence;
+  const offered = offeredCandidate(request);
   const margin = evidence.connected - evidence.quorum;
   const button = (act, kind, text) => h('button', { type: 'button', class: kind, ...forElection(election.name), 'data-act': act, 'data-election': election.name }, text);
   return h('article', { 'data-key': `request-${request.number}`, class: 'request', 'aria-label': `Promotion request ${request.number} for ${displayName(election.name)}` },
     h('div', { class: 'request-head' },
       h('div', null,
         headline(election),
-        h('p', null, h('strong', null, request.candidate ? ['Promote ', bdi(request.candidate.member), '?'] : 'No candidate is eligible.'), ' ', bdi(sentence(request.why)))),
+        h('p', null, h('strong', null, question(election, offered)), ' ', bdi(sentence(request.why)))),
       h('div', { class: 'actions' },
-        button('approve', 'primary', request.candidate ? `Approve ${request.candidate.member}` : 'Approve'),
+        election.pause ? button('resume', 'primary', 'Resume') : button('approve', 'primary', offered ? `Approve ${offered}` : 'Approve'),
         button('reject', 'danger', 'Reject'))),
     h('div', { class: 'columns' },
       h('div', null,
@@ -52,9 +54,19 @@ export function requestCard(election) {
     h('p', { class: 'badges' },
       h('span', { class: 'badge' }, `request ${request.number}`),
       h('span', { class: 'badge' }, `revision ${request.revision}`),
-      h('span', { class: 'badge' }, `${request.approvals.length} of ${count(request.approvalsNeeded, 'approval')}`),
+      approvalCounts(request).map(text => h('span', { class: 'badge' }, text)),
       request.isEscalated ? h('span', { class: 'badge bad' }, 'timed out and escalated') : null,
       h('span', { class: 'digest' }, 'Evidence SHA-256: ', h('code', null, request.evidenceDigest))));
+}
+
+function question({ pause, request: { candidate } }, offered) {
+  if (pause) {
+    return 'Resume the election before you approve.';
+  }
+  if (!candidate) {
+    return 'No candidate is eligible.';
+  }
+  return ['Promote ', bdi(offered), offered === candidate.member ? null : [' instead of the proposed ', bdi(candidate.member)], '?'];
 }
 
 const oldLeader = evidence => [

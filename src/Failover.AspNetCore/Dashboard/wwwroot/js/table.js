@@ -70,15 +70,18 @@ function leaderOf(row, outage) {
 
 function actionOf(row) {
   const { request } = row;
+  if (row.isPaused) {
+    return commandButton(row.name, 'resume', 'Resume');
+  }
   if (!request) {
-    return row.isPaused ? commandButton(row.name, 'resume', 'Resume') : nextStepButton(row);
+    return nextStepButton(row);
   }
   if (!request.candidate) {
     return nextStepButton({ name: row.name, nextStep: 'explain' });
   }
   return [
     request.approvalsNeeded > 1 ? h('span', { class: 'aside' }, `${request.approvals} of ${request.approvalsNeeded} `) : null,
-    commandButton(row.name, 'approve', `Approve ${request.candidate}`, { kind: 'good' }),
+    commandButton(row.name, 'approve', `Approve ${request.offered ?? request.candidate}`, { kind: 'good' }),
   ];
 }
 
@@ -115,7 +118,12 @@ const nameCell = (name, isOpen, aside) => h('th', { scope: 'row', class: 'name' 
 
 const stateBadge = ([kind, text]) => h('span', { class: `state-badge ${kind}` }, text);
 
-const stateOf = ({ condition, request }) => (request && !request.candidate ? NO_CANDIDATE : CONDITIONS[condition]);
+function stateOf({ condition, request, isPaused }) {
+  if (request && isPaused) {
+    return CONDITIONS.Vacant;
+  }
+  return request && !request.candidate ? NO_CANDIDATE : CONDITIONS[condition];
+}
 
 function stateOfSet({ condition, totals }) {
   if (hasOnlyRequestsWithoutCandidate(totals)) {
