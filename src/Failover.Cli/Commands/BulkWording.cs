@@ -13,7 +13,7 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     public IReadOnlyList<string> Empty { get; init; } = ["No election matches the filter."];
 
     /// <summary>The advice after a failure.</summary>
-    public string NextStep { get; private init; } = "To review the current state: failover status";
+    public string NextStep { get; init; } = "To review the current state: failover status";
 
     /// <summary>Given a group's name, states that the command does not cover its later keys; null if that is obvious.</summary>
     public Func<string, string>? LaterKeys { get; init; }

@@ -50,7 +50,8 @@ internal abstract class ClusterCommand : CliCommand
         catch (CliException error) when (error.Outcome == OperatorOutcome.Unknown)
         {
             var repeat = call.Repeat([.. plan.Pins, ("--idempotency-key", key)]);
-            throw error.WithNext([.. error.Next, "Retry with the same key, so that it takes effect at most once:", repeat]);
+            var explained = await ExplainTimeoutAsync(call, plan, error, cancellationToken);
+            throw explained.WithNext([.. explained.Next, "Retry with the same key, so that it takes effect at most once:", repeat]);
         }
         catch (CliException error)
             when (error.Outcome
@@ -86,6 +87,10 @@ internal abstract class ClusterCommand : CliCommand
     /// <summary>Queries and prints the state that resulted from the command.</summary>
     protected virtual Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         ImpactReport.ReportAsync(call, plan.Released, cancellationToken);
+
+    /// <summary>Returns the error to report for a command that was not confirmed.</summary>
+    protected virtual Task<CliException> ExplainTimeoutAsync(
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken) => Task.FromResult(error);
 
     /// <summary>Returns the next steps to suggest after a rejection.</summary>
     protected virtual Task<IReadOnlyList<string>> AdviseAsync(

@@ -116,6 +116,24 @@ internal abstract class ElectionCommand : ClusterCommand
         }
     }
 
+    /// <summary>While a command waits for the leader, every server times out although none is at fault.</summary>
+    protected sealed override async Task<CliException> ExplainTimeoutAsync(
+        Call call, Plan plan, CliException error, CancellationToken cancellationToken)
+    {
+        if (plan.Body is not (ResignBody or TargetBody) || await FindReleasingLeaderAsync(call, plan, cancellationToken) is not { } leader)
+        {
+            return error;
+        }
+
+        return new CliException(error.ExitCode, $"{StuckLeaderText.Describe(leader, plan.Subject)}.")
+        {
+            Outcome = error.Outcome,
+            Key = error.Key,
+            Election = plan.Subject,
+            Next = [$"{StuckLeaderText.Remedy(leader)}."],
+        };
+    }
+
     /// <summary>Returns the next steps for the election's current state.</summary>
     protected virtual IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
         [NextStepOf(call, election)];
@@ -239,6 +257,20 @@ internal abstract class ElectionCommand : ClusterCommand
             {
                 call.Printer.Line(Piece.Warning(describe(group)));
             }
+        }
+    }
+
+    private static async Task<string?> FindReleasingLeaderAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var election = await call.GetElectionAsync(plan.Subject, cancellationToken);
+            return election is { Outage: null, HandOver: not null } ? election.Leader?.Member : null;
+        }
+        catch (CliException)
+        {
+            // Report the original timeout, not the failed lookup.
+            return null;
         }
     }
 

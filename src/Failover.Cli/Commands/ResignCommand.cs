@@ -20,7 +20,16 @@ internal sealed class ResignCommand : ElectionCommand
 
     protected override bool ReleasesLeaders => true;
 
-    protected override BulkWording WordingOf(Call call) => new(count => $"Make the leaders of {count} resign?", "released", "vacant");
+    protected override BulkWording WordingOf(Call call) => new(count => $"Make the leaders of {count} resign?", "released", "vacant")
+    {
+        NextStep = $"{StuckLeaderText.Remedy("its member")}. To review the current state: failover status",
+    };
+
+    /// <summary>A conflict under a leader means that this resignation has timed out, or that another one is still waiting.</summary>
+    protected override IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
+        error.Outcome == OperatorOutcome.Conflict && election.Leader is { } leader
+            ? [$"{StuckLeaderText.Remedy(leader.Member)}."]
+            : base.Advise(call, plan, error, election);
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
         BulkStep.Of(BulkForms.Resign, new BulkBody(), election);

@@ -155,6 +155,11 @@ internal sealed class FailoverOperations(
                 : Unavailable(command, NotRunning);
         }
 
+        if (reply.WasSent && DescribePendingRelease(command) is { } pending)
+        {
+            return Unknown(command, pending);
+        }
+
         var missing = await DescribeMissingAsync().ConfigureAwait(false);
         return reply.WasSent
             ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {OutcomeUnknown}{missing}")
@@ -334,6 +339,14 @@ internal sealed class FailoverOperations(
                 command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken).ConfigureAwait(false);
         }
     }
+
+    /// <summary>Explains a timeout that the leader has caused, or returns null. A forced handover ends without the leader.</summary>
+    private string? DescribePendingRelease(OperatorCommand command) =>
+        command.About is { } name
+        && FindElection(name) is { Outage: null, Leader: not null, HandOver: { Force: false } handOver }
+        && handOver.By.Key == command.By.Key
+            ? $"{StuckLeaderText.Describe(handOver.From, name)}, so {OutcomeUnknown}. {StuckLeaderText.Remedy(handOver.From)}"
+            : null;
 
     private static bool EndsLeadershipOfCaller(OperatorCommand command) =>
         command

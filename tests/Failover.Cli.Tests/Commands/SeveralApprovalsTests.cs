@@ -222,6 +222,22 @@ public sealed class SeveralApprovalsTests
         Assert.DoesNotContain("failover approve", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(OperatorOutcome.Unknown, 3)]
+    [InlineData(OperatorOutcome.Conflict, 4)]
+    public async Task A_resignation_that_the_leader_ignores_advises_ending_its_process(OperatorOutcome outcome, int exitCode)
+    {
+        var resigning = FakeCluster.Led("n1", 5) with { Policy = Policy, HandOver = new(null, "n1", ByAlice.By) { IsResignation = true } };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = resigning });
+        var result = new OperatorResult("key", outcome, "timed out", "dispatcher");
+        member.Always("POST elections/dispatcher/resign", Reply.Json(result, FailoverJson.Default.OperatorResult));
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync("resign", "dispatcher", "--reason", "hung", "--yes"));
+
+        Assert.Contains("If a leader service ignores cancellation, end the process of n1.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     private static PromotionRequest ForcedAlternative() => Request() with { Approvals = [ByAlice with { Candidate = "n3", Force = true }] };
 
     private static PromotionRequest Request() => FakeCluster.Request(revision: 2, number: 7, "n2") with { ApprovalsNeeded = 2 };
