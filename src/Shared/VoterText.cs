@@ -3,6 +3,18 @@ namespace Failover.Shared;
 /// <summary>Describes the health of the voters, in the same words for alerts, the CLI and the dashboard.</summary>
 internal static class VoterText
 {
+    /// <summary>A result ends with a failure tolerance, and a dry run has one for each of two voter sets.</summary>
+    private static readonly TextTemplate InnerTolerance = new("*, and @ of @ may fail; ~", "{0}; {3}");
+    private static readonly TextTemplate FinalTolerance = new("*, and @ of @ may fail", "{0}");
+
+    /// <summary>
+    /// Rewords the result of a membership change. Its recorded text states how many voters may fail if all are up, so the current risk
+    /// replaces that number while one is down.
+    /// </summary>
+    public static string DescribeChange(string recorded, VoterHealth? voters) => voters is not null && Warning(voters) is { } warning
+        ? $"{WithoutTolerance(DisplayText.Of(recorded))}. {warning}"
+        : DisplayText.Of(recorded);
+
     /// <summary>For example <c>2 of 3 voters up, no more may fail</c>.</summary>
     public static string Summary(VoterHealth voters) => $"{voters.Up} of {CountText.Of(voters.Total, "voter")} up, " + voters switch
     {
@@ -24,4 +36,7 @@ internal static class VoterText
     public static string Risk(VoterHealth voters) => voters.FailureTolerance == 0
         ? "No more voters may fail: the next failure stops the cluster."
         : $"{CountText.Of(voters.FailureTolerance, "more voter")} may fail.";
+
+    private static string WithoutTolerance(string text) =>
+        InnerTolerance.Apply(text, WithoutTolerance) ?? FinalTolerance.Apply(text, WithoutTolerance) ?? text;
 }

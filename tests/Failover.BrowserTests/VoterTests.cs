@@ -40,15 +40,19 @@ public sealed class VoterTests(Chromium chromium)
         await Expect(page.Member("n4")).ToContainTextAsync("Non-voting");
 
         await members.CrashAsync("n3");
+        await Expect(view.Page.Locator("body")).ToContainTextAsync("Voter n3 is down.");
         await page.OpenDialogAsync("move-member", "n3");
         await page.Dialog.GetByLabel("Address", new() { Exact = true }).FillAsync("n3.example:7101");
         await page.ReasonAsync("new network");
-        await page.SubmitAsync("Move", "voters are n1, n2, n3, and 1 of 3 may fail");
+        await page.SubmitAsync("Move", "voters are n1, n2, n3. Voter n3 is down. No more voters may fail");
         await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
 
         await page.OpenDialogAsync("replace-member", "n3");
         await page.ChooseAsync("New voter", "n4");
         await page.ReasonAsync("disk failure");
+        await page.DryRunAsync(
+            $"Would be done: the voters are n1, n2, n4; now the voters are n1, n2, n3; n4 is recorded at {members.Network.AddressOf("n4")}. " +
+            "Voter n3 is down. No more voters may fail: the next failure stops the cluster.");
         await page.SubmitAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToHaveCountAsync(0);
         await Expect(page.Audit("members-changed").First).ToContainTextAsync("n4 replaced voter n3");

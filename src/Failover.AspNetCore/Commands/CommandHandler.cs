@@ -72,7 +72,9 @@ internal sealed class CommandHandler(ManagementApi api)
             throw await api.ViewFor(caller).UnknownAsync(RequestValues.ReadName(context));
         }
 
-        result = WithRequestedWording(context, result);
+        result = command.ChangesVoters && result.Done && IsForDisplay(context)
+            ? result with { Message = VoterText.DescribeChange(result.Message, api.Operations.Status.Voters) }
+            : WithRequestedWording(context, result);
         if (!result.Done)
         {
             await ResponseWriter.ProblemAsync(context, Problems.Of(result));
@@ -88,5 +90,7 @@ internal sealed class CommandHandler(ManagementApi api)
     }
 
     public static OperatorResult WithRequestedWording(HttpContext context, OperatorResult result) =>
-        context.Request.Headers[WordingHeader] == "display" ? result with { Message = DisplayText.WithKeys(result.Message) } : result;
+        IsForDisplay(context) ? result with { Message = DisplayText.WithKeys(result.Message) } : result;
+
+    private static bool IsForDisplay(HttpContext context) => context.Request.Headers[WordingHeader] == "display";
 }

@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Failover.Elections;
 
 namespace Failover.Cli.Commands;
 
 /// <summary>A command that changes the voters. It previews the new voter set before the prompt.</summary>
-internal abstract partial class MembershipCommand(string name, string description, params Example[] examples)
+internal abstract class MembershipCommand(string name, string description, params Example[] examples)
     : MemberCommand(name, description, ReasonRule.Required, confirms: true, examples)
 {
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
@@ -14,17 +13,15 @@ internal abstract partial class MembershipCommand(string name, string descriptio
         return plan;
     }
 
-    /// <summary>A result states how many voters may fail if all are up. If one is down, the current risk replaces that number.</summary>
     protected sealed override async Task<OperatorResult> AmendAsync(Call call, OperatorResult result, CancellationToken cancellationToken)
     {
-        if (!call.IsJson
-            && await TryReadStatusAsync(call, cancellationToken) is { Voters: { } voters }
-            && VoterText.Warning(voters) is { } warning)
+        if (call.IsJson)
         {
-            return result with { Message = $"{Tolerance().Replace(ResultView.Sentence(result.Message), "")} {warning}" };
+            return result;
         }
 
-        return result;
+        var status = await TryReadStatusAsync(call, cancellationToken);
+        return result with { Message = VoterText.DescribeChange(result.Message, status?.Voters) };
     }
 
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
@@ -57,7 +54,4 @@ internal abstract partial class MembershipCommand(string name, string descriptio
             return null;
         }
     }
-
-    [GeneratedRegex(", and [0-9]+ of [0-9]+ may fail", RegexOptions.CultureInvariant)]
-    private static partial Regex Tolerance();
 }
