@@ -2,6 +2,9 @@ namespace Failover.Cli.Commands;
 
 internal sealed class RemoveElectionCommand : ElectionCommand
 {
+    private const string Finality =
+        "Removal is final. If an election is created again, its first leader needs no approval unless ApproveFirstLeader is set.";
+
     public RemoveElectionCommand()
         : base(
             "remove-election",
@@ -36,7 +39,7 @@ internal sealed class RemoveElectionCommand : ElectionCommand
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "remove", new PlainBody(), $"Remove {ElectionNames.Display(election)}?");
+        Plan.ForElection(election, "remove", new PlainBody(), $"{Finality} Remove {ElectionNames.Display(election)}?");
 
     protected override async Task ChangeOneAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
@@ -45,7 +48,8 @@ internal sealed class RemoveElectionCommand : ElectionCommand
     }
 
     protected override BulkWording WordingOf(Call call) => new(
-        count => $"Remove {count}, counting each partition set as one? The first removal prevents a downgrade below 1.0.", "removed");
+        count => $"{Finality} Remove {count}, counting each partition set as one? The first removal prevents a downgrade below 1.0.",
+        "removed");
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
         BulkStep.Of(BulkForms.Remove, new BulkBody(), election)! with { Expected = new ExpectedElection { Election = NameOf(election) } };

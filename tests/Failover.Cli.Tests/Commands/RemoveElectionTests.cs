@@ -18,7 +18,7 @@ public sealed class RemoveElectionTests
 
         Assert.Equal(code, await tool.RunAsync("remove-election", "Dispatcher", "--reason", "renamed"));
 
-        Assert.Matches($@"(?s)Would be done: {Outlook}\..*Remove dispatcher\? \[y/N\]", tool.Error.Text);
+        Assert.Matches($@"(?s)Would be done: {Outlook}\..*is final.*needs no approval.*Remove dispatcher\? \[y/N\]", tool.Error.Text);
         Assert.Equal(requests, member.Acts.Count);
         Assert.Equal("""{"reason":"renamed","dryRun":true}""", member.Acts[0].Body);
     }

@@ -2,7 +2,7 @@
 
 import { h, bdi, update } from './dom.js';
 import { act } from './api.js';
-import { commands } from './commands.js';
+import { commands, FINALITY } from './commands.js';
 import { formButtons, headlineOf, show } from './dialog.js';
 import { choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
@@ -62,7 +62,7 @@ const VERBS = {
     applies: row => row.leader, pin: term,
   },
   'remove': {
-    done: 'removed', text: 'Deletes their policies, history and open requests. This cannot be undone. A partition set is removed only as a whole.',
+    done: 'removed', text: `Deletes their policies, history and open requests. A partition set is removed only as a whole. ${FINALITY}`,
     applies: row => !row.leader,
   },
 };

@@ -15,6 +15,8 @@ import { count } from './words.js';
 const approvalsOf = ({ approvals }) =>
   (approvals.length === 0 ? '' : ` Approved so far: ${approvals.map(given => `${given.candidate} by ${given.by.actor}`).join(', ')}.`);
 
+export const FINALITY = 'Removal is final. If an election is created again, its first leader needs no approval unless ApproveFirstLeader is set.';
+
 const PAUSES = [['', 'Until it is resumed'], ['300000', '5 minutes'], ['900000', '15 minutes'], ['3600000', '1 hour'], ['28800000', '8 hours']];
 
 const others = election => [['', 'The best other candidate'],
@@ -106,7 +108,7 @@ export const commands = {
   },
   'remove': {
     title: election => ['Remove the election ', bdi(displayName(election.name))],
-    text: () => 'Deletes the policy, history and open requests of the election. This cannot be undone, and is rejected while a running member is a candidate.',
+    text: () => `Deletes the policy, history and open requests of the election, unless a running member is a candidate. ${FINALITY}`,
     isPreviewed: true,
     fields: () => [reason(true)],
     body: () => ({}),
