@@ -63,8 +63,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await page.OpenDialogAsync("approve");
         var revision = Regex.Match(await page.Dialog.InnerTextAsync(), $@"Request {_request}, revision (\d+)\.").Groups[1].Value;
 
-        // The other candidates are part of the evidence. The proposed candidate remains eligible.
-        await _cluster.ActAsync(first, $"members/{second}/drain", new { reason = "its disk is worn" });
+        await _cluster.ActAsync(second, $"members/{first}/drain", new { reason = "its disk is worn" });
 
         await Expect(page.Warning).ToContainTextAsync(new Regex(@"^The request has changed: it is now at revision \d+\. Close this dialog and review it\.$"));
         await page.SubmitRejectedAsync(
@@ -75,8 +74,8 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
         await page.OpenDialogAsync("approve");
-        await page.SubmitAsync("Approve", $"{first} leads in term {_term}");
-        await Expect(page.Election).ToContainTextAsync($"{first} leads");
+        await page.SubmitAsync("Approve", $"{second} leads in term {_term}");
+        await Expect(page.Election).ToContainTextAsync($"{second} leads");
     }
 
     [MoreFact]

@@ -124,6 +124,7 @@ internal static class MemberMessages
         term.Leases.RecordContact(link.Id);
         var changed = link.RecordAcknowledgement(renewal.LastConfirmed, term.Candidates.AcknowledgementCutoff(link))
             || link.IsLeaving != renewal.Leaving;
+        term.Candidates.Renewed(link);
         term.Starvation.Record(link, renewal.ThreadPool);
         term.ReadIndex.Enqueue(link, renewal);
         term.KeySources.Report(link.Id, renewal.KeySources);

@@ -33,6 +33,7 @@ internal static class PromotionRules
             return new PromotionDecision.Wait("no candidate is eligible");
         }
 
+        election = WithoutUnseenApprovals(state, election);
         foreach (var candidate in candidates)
         {
             if (ApprovalRules.WhyNotApproved(election, state.Find(candidate.Session)!) is null)
@@ -53,6 +54,7 @@ internal static class PromotionRules
     {
         RankedCandidate[] open =
             [.. candidates.Where(candidate => election.PassedOver.All(passed => passed.Session != candidate.Session))];
+        open = WithoutDemoted(election, open);
         if (open is [var best, ..])
         {
             var candidate = open.FirstOrDefault(other => RemainsProposed(other, best, election.Request, candidates))
@@ -67,30 +69,49 @@ internal static class PromotionRules
             $"every eligible candidate was rejected or timed out ({string.Join("; ", reasons)}); an operator may promote one");
     }
 
-    /// <summary>The sessions that were eligible when the evidence was collected.</summary>
-    public static IEnumerable<SessionId> EligibleIn(Evidence evidence) =>
-        evidence.Candidates.Where(report => report.Rank is not null).Select(report => report.Session!.Value);
+    /// <summary>The last leader's member if its service failed, it resigned, or an operator removed it. Otherwise null.</summary>
+    public static string? FindDemoted(VacancyCause cause, SessionId? lastLeader) =>
+        cause is VacancyCause.ServiceFailed or VacancyCause.Resigned or VacancyCause.Operator ? lastLeader?.Member : null;
 
     /// <summary>
-    /// Whether the eligible candidates still match the request's evidence. Once it has an approval, added candidates do not count, because
-    /// an orchestrator replaces a crashed replica while the operators are deciding.
+    /// A quarantine ends sooner than operators decide, so the demoted leader stays out for the whole vacancy, unless there is no
+    /// alternative or the alternative has older data.
     /// </summary>
-    public static bool KeepsCandidates(PromotionRequest request, IEnumerable<SessionId> eligible)
+    private static RankedCandidate[] WithoutDemoted(ElectionState election, RankedCandidate[] open)
     {
-        var shown = EligibleIn(request.Evidence).ToHashSet();
-        return request.Approvals.Count > 0 ? shown.IsSubsetOf(eligible) : shown.SetEquals(eligible);
+        var member = FindDemoted(election.Cause, election.Last?.Leader);
+        if (open.FirstOrDefault(candidate => candidate.Session.Member == member) is not { } demoted)
+        {
+            return open;
+        }
+
+        RankedCandidate[] others = [.. open.Where(candidate => candidate.Session != demoted.Session)];
+        return others is [var alternative, ..] && alternative.Position >= demoted.Position ? others : open;
+    }
+
+    /// <summary>An approval names only a member, so it must not count for a session that opened since the request's revision.</summary>
+    private static ElectionState WithoutUnseenApprovals(ClusterState state, ElectionState election)
+    {
+        if (election.Request is not { Approvals.Count: > 0 } request)
+        {
+            return election;
+        }
+
+        var seen = request.Approvals.Where(approval =>
+            ShownCandidates.Find(request.Evidence, state.SessionOf(approval.Candidate)?.Id) is not null);
+        return election with { Request = request with { Approvals = [.. seen] } };
     }
 
     /// <summary>
-    /// Whether the open request keeps its candidate, because its candidates are unchanged and the best wins only a tie-break. Otherwise
-    /// every approval would change the numbers of leaderships, and so revise all other open requests.
+    /// Whether a revision would keep the request's candidate, because the best wins only a tie-break. Until the first approval, a new
+    /// session breaks the tie again, which spreads the requests over the replicas of a deployment.
     /// </summary>
     private static bool RemainsProposed(
         RankedCandidate candidate, RankedCandidate best, PromotionRequest? request, IReadOnlyList<RankedCandidate> eligible) =>
         request is not null
         && request.Candidate == candidate.Session
         && (candidate.Priority, candidate.Position) == (best.Priority, best.Position)
-        && KeepsCandidates(request, eligible.Select(other => other.Session));
+        && (request.Approvals.Count > 0 || !eligible.Any(other => ShownCandidates.IsNew(request, other.Session)));
 
     /// <summary>Counts open proposals as leaderships, so that requests that open together do not all propose the same member.</summary>
     private static RankedCandidate FindLeastProposed(RankedCandidate[] open, RankedCandidate best) => open
@@ -98,6 +119,6 @@ internal static class PromotionRules
         .Where(candidate => candidate.LastFailedTerm == best.LastFailedTerm)
         .MinBy(candidate => candidate.ExpectedLoad)!;
 
-    private static bool IsBuiltIn(PromotionPolicy policy) =>
+    public static bool IsBuiltIn(PromotionPolicy policy) =>
         policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;
 }

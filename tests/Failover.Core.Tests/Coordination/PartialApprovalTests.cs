@@ -65,15 +65,27 @@ public sealed class PartialApprovalTests
     }
 
     [Fact]
-    public void The_loss_of_a_candidate_that_the_operator_saw_voids_the_approval()
+    public void The_loss_of_a_standby_that_nobody_approved_keeps_the_approval()
     {
         Add("c");
         Approve("ann");
 
         _scene.Crash("c");
 
+        Approve("bob");
+        Assert.Equal(Id("b"), _scene.Election.Leader);
+    }
+
+    [Fact]
+    public void The_loss_of_an_approved_standby_voids_the_approval()
+    {
+        Add("c");
+        Approve("ann", "c");
+
+        _scene.Crash("c");
+
         Assert.Empty(Request.Approvals);
-        Assert.Equal([new LapsedApproval("ann", "another candidate stopped, restarted or became ineligible")], ApprovalText.VoidedOf(Request));
+        Assert.Equal([new LapsedApproval("ann", "an approved candidate stopped, restarted or became ineligible")], ApprovalText.VoidedOf(Request));
     }
 
     [Fact]
@@ -131,10 +143,10 @@ public sealed class PartialApprovalTests
         _scene.Cluster.Run(3);
     }
 
-    private void Approve(string actor)
+    private void Approve(string actor, string? candidate = null)
     {
         var by = Operator(actor, $"{actor}-{Request.Revision}");
-        _scene.Cluster.Execute(new OperatorCommand.Approve(Acme, Request.Number, Request.Revision, null, false, by));
+        _scene.Cluster.Execute(new OperatorCommand.Approve(Acme, Request.Number, Request.Revision, candidate, false, by));
         _scene.Cluster.Run(0.5);
     }
 }

@@ -51,7 +51,7 @@ public sealed class RequestTests
         Assert.Equal((1, Id("b")), (log.Request.Revision, log.Request.Candidate));
 
         coordinator.Receive("c", new SessionMessage.Position("e", 7));
-        coordinator.Until(1_900);
+        coordinator.Until(5_900);
         Assert.Equal((2, Id("c")), (log.Request.Revision, log.Request.Candidate));
     }
 

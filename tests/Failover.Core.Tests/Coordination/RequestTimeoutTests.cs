@@ -42,6 +42,23 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
+    public void A_candidate_that_appears_after_the_timeout_is_promoted_after_the_full_timeout_of_a_new_request()
+    {
+        var coordinator = Crashed(Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote });
+        coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("ann", "1")));
+        coordinator.Execute(new OperatorCommand.DrainMember("c", Operator("ann", "2")));
+        coordinator.Until(10_000);
+        Assert.True(coordinator.Log.Request is { Number: 1, IsEscalated: true, Candidate: null });
+
+        coordinator.Execute(new OperatorCommand.UndrainMember("b", Operator("ann", "3")));
+        coordinator.Until(11_999);
+        Assert.True(coordinator.Log.Request is { Number: 2, IsEscalated: false, Candidate.Member: "b" });
+
+        coordinator.Until(12_000);
+        Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
+    }
+
+    [Fact]
     public void The_request_timeout_restarts_after_a_policy_change()
     {
         var coordinator = Crashed(Approved());

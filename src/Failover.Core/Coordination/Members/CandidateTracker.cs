@@ -20,6 +20,9 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>How many requests propose each member, including planned ones.</summary>
     private readonly Dictionary<string, int> _proposals = [];
 
+    /// <summary>When each member's latest acknowledgement becomes too old for rule 8. It outlasts the member's channel.</summary>
+    private readonly Dictionary<string, TimeSpan> _lateAt = [];
+
     public string Coordinator => context.Settings.Self;
 
     /// <summary>When a new coordinator stops waiting for sessions to reconnect.</summary>
@@ -47,8 +50,24 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
 
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
 
-    /// <summary>Removes the positions of a non-voting member that has left and may never return.</summary>
-    public void Forget(string member) => ForgetPositions((_, owner) => owner == member);
+    /// <summary>Call this after each renewal, for <see cref="LateSince"/>.</summary>
+    public void Renewed(Link link)
+    {
+        if (link.LastAcknowledged is { } acknowledged)
+        {
+            _lateAt[link.Id.Member] = acknowledged + (context.Now - AcknowledgementCutoff(link));
+        }
+    }
+
+    /// <summary>For a late member, when its last acknowledgement became too old, or when this coordinator started if it has none.</summary>
+    public TimeSpan LateSince(string member) => _lateAt.GetValueOrDefault(member, context.Since);
+
+    /// <summary>Removes the data of a non-voting member that has left and may never return.</summary>
+    public void Forget(string member)
+    {
+        _lateAt.Remove(member);
+        ForgetPositions((_, owner) => owner == member);
+    }
 
     public void ForgetPosition(string election, string member) => _positions.Remove((election, member));
 

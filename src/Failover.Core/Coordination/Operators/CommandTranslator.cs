@@ -1,4 +1,5 @@
 using Failover.Coordination.Members;
+using Failover.Coordination.Vacancies;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Shared;
@@ -24,7 +25,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             OperatorCommand.Reject c when GroupRules.MustKeepRequest(state.Elections[c.Election]) =>
                 [Refuse(c, OperatorOutcome.Conflict, $"{c.Election} has no candidate to reject; remove it if its key is obsolete")],
             _ when command.ForLog() is { } logCommand => [logCommand],
-            OperatorCommand.Approve c => [Approve(state, c)],
+            OperatorCommand.Approve c => Approve(state, c),
             OperatorCommand.PromoteMember c => Promote(state, c),
             OperatorCommand.HandOverLeadership c => HandOver(state, c),
             OperatorCommand.ResignLeader c => Resign(state, c),
@@ -73,7 +74,35 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
         return Refuse(command, OperatorOutcome.NotFound, $"'{member}' is not a member; the members are {members}", "member");
     }
 
-    private Command Approve(ClusterState state, OperatorCommand.Approve command)
+    /// <summary>
+    /// The state machine accepts any session of a member that the evidence does not rank. An approval of a session that its operator cannot
+    /// have seen is therefore rejected here, together with a revision that shows the session.
+    /// </summary>
+    private Command[] Approve(ClusterState state, OperatorCommand.Approve command)
+    {
+        var translated = TranslateApproval(state, command);
+        var election = state.Elections[command.Election];
+        if (translated is not Command.ApproveRequest { By.IsOperator: true, Candidate: var session }
+            || election.Request is not { } request
+            || ShownCandidates.Find(request.Evidence, session) is not null)
+        {
+            return [translated];
+        }
+
+        var message = $"revision {request.Revision} of request {request.Number} does not list {session}; review the next revision";
+        var stale = Refuse(command, OperatorOutcome.Stale, message, "revision", request.Number);
+        if (session.Member == request.Candidate?.Member)
+        {
+            // The proposed session has ended, so the request is about to be revised anyway.
+            return [stale];
+        }
+
+        var listed = request.Evidence with { Candidates = Ranking.Of(state, election, candidates).Report(state, election, candidates) };
+        listed = VoidedApprovals.AddTo(listed, request, $"an operator chose {session}, which the evidence did not list");
+        return [new Command.ReviseRequest(election.Name, request.Number, request.Revision, request.Candidate, request.Why, listed), stale];
+    }
+
+    private Command TranslateApproval(ClusterState state, OperatorCommand.Approve command)
     {
         var election = state.Elections[command.Election];
         if (election.Request is not { } request || request.Number != command.Request)

@@ -11,6 +11,9 @@ internal sealed class ReachabilityProbe(TimeSpan requestedAt, int voters)
     /// <summary>How many voters have not responded to the first request yet. Results of later requests make it negative.</summary>
     public int Pending { get; private set; } = voters;
 
+    /// <summary>Whether any voter has reported more than one result.</summary>
+    public bool IsRepeated { get; private set; }
+
     public SortedDictionary<string, Sighting> Sightings { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The process that most recently responded to any voter's probe, or null.</summary>
@@ -23,6 +26,7 @@ internal sealed class ReachabilityProbe(TimeSpan requestedAt, int voters)
     public void Record(Sighting sighting)
     {
         Pending--;
+        IsRepeated |= Sightings.ContainsKey(sighting.By);
         if (sighting.Address != Reachability.Silent)
         {
             _unconfirmed.Remove(sighting.By);

@@ -44,6 +44,10 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         election.Last?.Leader.Member is not { } member
         || (!IsEnding(election) && _probes.TryGetValue(member, out var probe) && IsComplete(probe));
 
+    /// <summary>Whether no voter has reported a second probe of the old leader to this coordinator.</summary>
+    public bool IsFirstProbe(ElectionState election) =>
+        election.Last is { } last && _probes.GetValueOrDefault(last.Leader.Member) is not { IsRepeated: true };
+
     /// <summary>Records a member's probe result. Returns false if it only repeats what is known, which affects no vacancy.</summary>
     public bool Probed(Link link, SessionMessage.ProbeResult result)
     {
@@ -52,12 +56,12 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
             return false;
         }
 
-        var before = (probe.Result, probe.Process, IsComplete(probe));
+        var before = (probe.Result, probe.Process, probe.IsRepeated, IsComplete(probe));
 
         // Leaders communicate only with the coordinator, so another member's last contact time is meaningless.
         probe.Record(new Sighting(link.Id.Member, result.Address, HeardMsAgo: null));
         probe.Process = result.Process ?? (result.Address == Reachability.Answers ? probe.Process : null);
-        return before != (probe.Result, probe.Process, IsComplete(probe));
+        return before != (probe.Result, probe.Process, probe.IsRepeated, IsComplete(probe));
     }
 
     /// <summary>Discards the probe results for a member whose leadership has just ended, because they predate the vacancy.</summary>
@@ -68,13 +72,16 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         var old = election.Last?.Leader;
         var probe = old is { } leader ? _probes.GetValueOrDefault(leader.Member) : null;
         var lastContact = old is { } ended ? leases.FindEnded(ended)?.LastContact : null;
+
+        // Only the coordinator that closed the old leader's session knows its process, but a process that was replaced never returns.
+        var wasReplaced = election.Request is { Evidence.IsOldLeaderReplaced: true } && probe?.Result == Reachability.Answers;
         return new Evidence
         {
             Cause = election.Cause,
             OldLeader = old,
             LeaseHasRunOut = old is not { } session || !state.IsOpen(session) || election.IsVacant,
             OldLeaderAddress = probe?.Result ?? Reachability.Unknown,
-            IsOldLeaderReplaced = IsReplaced(old),
+            IsOldLeaderReplaced = wasReplaced || IsReplaced(old),
             Sightings =
             [
                 .. (probe?.Sightings.Values ?? Enumerable.Empty<Sighting>()).Select(sighting =>

@@ -25,6 +25,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     /// <summary>The sessions that were open when this member became the coordinator.</summary>
     private readonly HashSet<SessionId> _inheritedSessions = [.. context.OpenSessions.Select(session => session.Id)];
 
+    private readonly RequestRevisions _revisions = new(context, timers, candidates, evidence);
+
     /// <summary>Why the election is still vacant, or null if nothing blocks a promotion.</summary>
     public string? WhyVacant(string election) => _waiting.GetValueOrDefault(election);
 
@@ -54,6 +56,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     {
         _evaluations.Remove(election);
         _waiting.Remove(election);
+        _revisions.Forget(election);
     }
 
     public void Fill(EntryPlan plan, ElectionState election)
@@ -207,7 +210,12 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             return WhileUndecided(election, ranking, "the voters are probing the previous leader");
         }
 
-        // Starvation alone must not invoke the policy again, because a new verdict could void the approvals of an open request.
+        // Neither brief lateness nor starvation invokes the policy again, because a new verdict could void the approvals of a request.
+        if (AwaitsLateCandidate(state, election, ranking))
+        {
+            return WhileUndecided(election, ranking, "the proposed candidate is late");
+        }
+
         var input = PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
         if (_evaluations.GetValueOrDefault(election.Name) is not { } evaluation
             || !evaluation.IsAbout(election, input)
@@ -227,6 +235,12 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             { Member: var choice } => PromoteChoice(state, election, ranking, choice),
         };
     }
+
+    /// <summary>Whether a candidate is briefly late, and the open request can keep its proposal meanwhile.</summary>
+    private bool AwaitsLateCandidate(ClusterState state, ElectionState election, Ranking ranking) =>
+        election.Request is { Candidate: { } proposed } request
+        && _revisions.FindBrieflyLate(state, request, ranking) is { Count: > 0 } late
+        && (late.Contains(proposed) || ranking.Eligible.Any(candidate => candidate.Session == proposed));
 
     /// <summary>Promotes a custom policy's choice, or the best candidate if it named none. An ineligible choice needs approval.</summary>
     private static PromotionDecision PromoteChoice(ClusterState state, ElectionState election, Ranking ranking, string? choice)
@@ -312,26 +326,31 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
 
         evidence.RequestProbes(election);
-        if (evidence.IsProbeComplete(election) && committed.Request.Revision == request.Revision)
-        {
-            var found = evidence.Collect(plan.State, election, ranking);
-            ReviseIfChanged(plan, election, request, new ApprovalBasis(candidate, why, found, election.Policy.Approvals));
-        }
-    }
-
-    private void ReviseIfChanged(EntryPlan plan, ElectionState election, PromotionRequest request, ApprovalBasis basis)
-    {
-        if (basis.CompareWith(request) == RevisionCause.None)
+        if (!evidence.IsProbeComplete(election) || committed.Request.Revision != request.Revision)
         {
             return;
         }
 
-        timers.Start(TimerKey.RequestRevision(election, request), context.Settings.RevisionTime);
-        if (timers.HasElapsed(TimerKey.RequestRevision(election, request)))
+        if (request.IsEscalated && election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote && candidate is { } appeared)
         {
-            var found = basis.EvidenceAfter(request);
-            plan.Add(new Command.ReviseRequest(election.Name, request.Number, request.Revision, basis.Candidate, basis.Why, found));
-            candidates.MoveProposal(request.Candidate, basis.Candidate);
+            Reopen(plan, election, ranking, appeared, why);
+            return;
         }
+
+        _revisions.ReviseIfChanged(plan, election, ranking, candidate, why);
+    }
+
+    /// <summary>
+    /// Replaces a request that had no candidate to promote at its timeout. A request times out only once, and the operators must have the
+    /// whole timeout to object to the new candidate.
+    /// </summary>
+    private void Reopen(EntryPlan plan, ElectionState election, Ranking ranking, SessionId candidate, string why)
+    {
+        const string Reason = "a candidate appeared after the timeout, so a new request was opened";
+        var request = election.Request!;
+        var found = VoidedApprovals.AddTo(evidence.Collect(plan.State, election, ranking), request, Reason);
+        plan.Add(new Command.CloseRequest(election.Name, request.Number, Reason));
+        plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, candidate, why, found));
+        candidates.MoveProposal(request.Candidate, candidate);
     }
 }
