@@ -53,6 +53,7 @@ public sealed class MutantTests(ITestOutputHelper output)
         "groups" => GroupRun.Run(seed, new Coverage()),
         "orphans" => OrphanRun.Run(seed),
         "starvation" => StarvationRun.Run(seed, new Coverage()),
+        "slow operators" => SlowOperatorRun.Run(seed, new Coverage()),
         "small entries" => Scenario.WithSmallEntries(seed).Run().Violation,
         _ => Scenario.Of(seed).Run().Violation,
     };

@@ -224,6 +224,30 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Operators_who_take_minutes_succeed_at_their_first_attempt()
+    {
+        var (from, seeds) = (FromEnvironment("FAILOVER_SIM_FROM", 1), Math.Max(6, FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 50));
+        var coverage = new Coverage();
+
+        Assert.All(Enumerable.Range(0, (int)seeds).Select(offset => from + offset), seed =>
+        {
+            var violation = SlowOperatorRun.Run((ulong)seed, coverage);
+            Assert.True(violation is null, $"Seed {seed}: {violation?.Message}");
+        });
+
+        Assert.All(
+            [
+                "candidate stalled",
+                "standby stopped",
+                "positions overtook each other",
+                "command: LiftQuarantine",
+                "coordinator changed",
+                "approval of an unseen session rejected",
+            ],
+            mark => Assert.True(coverage[mark] > 0, $"Never reached: {mark}"));
+    }
+
+    [Fact]
     public void A_seed_replays_bit_for_bit()
     {
         for (ulong seed = 1; seed <= 10; seed++)

@@ -3,6 +3,9 @@ namespace Failover.Simulation.Checks;
 /// <summary>An open promotion request, derived from the log.</summary>
 internal sealed class RequestLedger(long number)
 {
+    /// <summary>All sessions that this revision shows, including the ineligible ones.</summary>
+    private SessionId?[] _listed = [];
+
     public long Number => number;
 
     public int Revision { get; private set; }
@@ -25,11 +28,13 @@ internal sealed class RequestLedger(long number)
         Candidate = candidate;
         Shown = evidence.Candidates.Where(report => report.Rank is not null)
             .ToDictionary(report => report.Member, report => report.Session!.Value);
+        _listed = [.. evidence.Candidates.Select(report => report.Session)];
         Approvals.Clear();
         IsTimedOut = false;
     }
 
-    public int ApprovalsOf(SessionId session) => Shown.TryGetValue(session.Member, out var shown) && shown != session
+    /// <summary>No approval counts for a session that its operator did not see.</summary>
+    public int ApprovalsOf(SessionId session) => !_listed.Contains(session)
         ? 0
         : Approvals.Where(approval => approval.Member == session.Member).Select(approval => approval.Actor).Distinct().Count();
 }
