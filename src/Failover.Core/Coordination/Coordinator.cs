@@ -56,8 +56,15 @@ internal sealed class Coordinator
     /// Starts coordinating. This member must be the Raft leader in the given term, and the state must include all entries of earlier terms.
     /// <paramref name="lostSince"/> is when this member lost the previous coordinator, or null if it did not lose one.
     /// <paramref name="majorityFor"/> is how long it has been connected to a majority of the voters, or null if that is unknown.
+    /// <paramref name="wallClock"/> determines the age of inherited promotions; without it, their windows restart.
     /// </summary>
-    public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? lostSince = null, TimeSpan? majorityFor = null)
+    public void StartCoordinating(
+        long raftTerm,
+        ClusterState state,
+        TimeSpan now,
+        TimeSpan? lostSince = null,
+        TimeSpan? majorityFor = null,
+        DateTimeOffset wallClock = default)
     {
         if (_term is not null)
         {
@@ -68,6 +75,7 @@ internal sealed class Coordinator
         var context = new TermContext(_settings, _links, _outbox, raftTerm, state, now);
         _term = new CoordinatorTerm(context, _index, _processes, Predecessor);
         _index.SetTimers(_term.Timers);
+        _term.Deadlines.CreditInheritedPromotions(_index.FindWork(state), wallClock);
         _processes.Update(state);
         _stepDown.BeginTerm(now - (lostSince ?? now), majorityFor);
         foreach (var link in _links.All.ToArray())

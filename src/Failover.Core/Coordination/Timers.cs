@@ -4,7 +4,7 @@ namespace Failover.Coordination;
 
 /// <summary>
 /// The coordinator's election timers. Each starts when this coordinator first sees its subject, so it may fire late but never early. Timers
-/// use the local clock, and a new coordinator restarts them.
+/// use the local clock, and a new coordinator restarts them, except that it credits counted promotions with their age.
 /// </summary>
 internal sealed class Timers(TermContext context)
 {
@@ -35,15 +35,15 @@ internal sealed class Timers(TermContext context)
     /// <summary>Whether the election has any timer, running or elapsed.</summary>
     public bool HasAny(string election) => _byElection.ContainsKey(election);
 
-    /// <summary>Starts a timer. An existing timer keeps its start time and takes the new duration.</summary>
-    public void Start(TimerKey key, TimeSpan duration)
+    /// <summary>Starts a timer, of which a part may have elapsed. An existing timer keeps its start and takes the new duration.</summary>
+    public void Start(TimerKey key, TimeSpan duration, TimeSpan elapsed = default)
     {
         if (!_byElection.TryGetValue(key.Election, out var timers))
         {
             _byElection[key.Election] = timers = [];
         }
 
-        var since = timers.TryGetValue(key, out var known) ? known.Since : context.Now;
+        var since = timers.TryGetValue(key, out var known) ? known.Since : context.Now - elapsed;
         timers[key] = new Timer(since, since + duration);
     }
 

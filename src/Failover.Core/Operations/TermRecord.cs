@@ -7,7 +7,7 @@ namespace Failover.Operations;
 /// <param name="Term">The term of the leadership.</param>
 /// <param name="Leader">The leader's session.</param>
 /// <param name="Cause">The cause of the preceding vacancy.</param>
-/// <param name="At">When the leadership began, by the coordinator's wall clock. For display only.</param>
+/// <param name="At">When the leadership began, by the coordinator's wall clock.</param>
 public sealed record TermRecord(long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At)
 {
     /// <summary>The leader's labels when it was promoted.</summary>

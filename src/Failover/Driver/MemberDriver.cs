@@ -179,7 +179,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         _logger.BecameCoordinator(_context.CoordinatorLogLevel, raftTerm);
         _context.Coordinator.Predecessor = _context.Session.LastReceived;
-        _context.Coordinator.StartCoordinating(raftTerm, _context.Feed.State, now, _context.Session.LostSince, _log?.MajorityConnectedFor);
+        _context.Coordinator.StartCoordinating(
+            raftTerm, _context.Feed.State, now, _context.Session.LostSince, _log?.MajorityConnectedFor, _context.TimeProvider.GetUtcNow());
     });
 
     /// <inheritdoc />

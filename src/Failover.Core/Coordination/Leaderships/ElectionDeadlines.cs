@@ -8,6 +8,30 @@ namespace Failover.Coordination.Leaderships;
 internal sealed class ElectionDeadlines(
     TermContext context, Timers timers, CandidateTracker candidates, OperatorRequests operators, HandOverTimeouts handOvers)
 {
+    /// <summary>How far the coordinators' wall clocks may differ without shortening a window, which would waive an approval.</summary>
+    private static readonly TimeSpan MaxClockSkew = TimeSpan.FromHours(1);
+
+    /// <summary>
+    /// Credits the promotions that a new coordinator inherits with their recorded age. Otherwise a window that is longer than the time
+    /// between two deployments would never end.
+    /// </summary>
+    public void CreditInheritedPromotions(IEnumerable<ElectionState> elections, DateTimeOffset wallClock)
+    {
+        foreach (var election in elections)
+        {
+            foreach (var term in election.RecentTerms)
+            {
+                // If the term's record is gone, this finds the oldest retained one, which is younger.
+                var promotedAt = election.History.FirstOrDefault(record => record.Term >= term)?.At ?? wallClock;
+                var credit = wallClock - promotedAt - MaxClockSkew;
+                if (credit > TimeSpan.Zero)
+                {
+                    timers.Start(TimerKey.CountedPromotion(election, term), TimeSpan.FromMilliseconds(election.Policy.WindowMs), credit);
+                }
+            }
+        }
+    }
+
     /// <summary>Starts timers only for committed state, because a planned change may never be committed.</summary>
     public void Visit(EntryPlan plan, string name)
     {
