@@ -135,6 +135,11 @@ internal sealed class BalanceCommand : ClusterCommand
                 "leader without approval.";
         }
 
+        if (report.SkippedMembers.Count > 0)
+        {
+            return "Nothing moves, even if the leaderships are uneven, because members were skipped.";
+        }
+
         return report.LeftOut.Count > 0
             ? "Apart from the skipped elections, no handover would improve the balance."
             : "The leaderships are already as balanced as possible among the eligible members.";

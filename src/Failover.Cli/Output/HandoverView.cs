@@ -38,12 +38,17 @@ internal static class HandoverView
     public static void PrintProblems(Printer printer, IEnumerable<BalanceMove> moves) => GroupedGrid.Print(
         printer, ["FROM", "TO", "ERROR"], moves.Select(move => (move.Election, new[] { move.From, move.To, Piece.Bad(move.Problem) })));
 
-    /// <summary>Prints the elections that are not handed over, with the reasons.</summary>
+    /// <summary>Prints the elections that are not handed over and the members that are avoided, with the reasons.</summary>
     public static void PrintSkipped(Printer printer, BalanceReport report)
     {
         foreach (var (reason, elections) in report.LeftOut)
         {
             printer.Line(Piece.Warning("Skipped"), $" ({reason}): {Words.Elections(elections, MaxNames)}.");
+        }
+
+        foreach (var (member, reason) in report.SkippedMembers)
+        {
+            printer.Line(Piece.Warning("Skipped"), $" member {member}, because {reason}.");
         }
     }
 

@@ -43,6 +43,9 @@ internal sealed class Coordinator
     /// <summary>When the oldest input that is not completely processed arrived; null if there is none. Set it before each call.</summary>
     public TimeSpan? UnreadSince { get; set; }
 
+    /// <summary>The clock that stamps this member's entries. Only balancing reads it, to age failures. Set it before each call.</summary>
+    public DateTimeOffset WallClock { get; set; }
+
     /// <summary>The previous coordinator, and when this member last received a message from it. Set it before a term starts.</summary>
     public (string Member, TimeSpan LastContact)? Predecessor { get; set; }
 
@@ -378,7 +381,7 @@ internal sealed class Coordinator
         term.Operators.Handle(plan);
         term.Policies.Reconcile(plan);
         VisitElections(term, plan);
-        term.Balancer.Rebalance(plan);
+        term.Balancer.Rebalance(plan, WallClock);
         if (plan.IsEmpty)
         {
             _stepDown.StepDownIfUseful(context, term.Candidates, term.Starvation, term.ReadIndex.SlowAt);

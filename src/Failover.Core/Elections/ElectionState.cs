@@ -27,7 +27,7 @@ internal sealed record ElectionState
     /// <summary>The human-readable reason for the vacancy; null if none was given or the election has a leader.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
+    /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. No safety rule may use it.</summary>
     public DateTimeOffset Since { get; init; }
 
     /// <summary>

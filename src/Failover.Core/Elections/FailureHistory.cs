@@ -14,6 +14,9 @@ internal static class FailureHistory
 
     private static readonly TimeSpan MinTimeToLast = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long balancing avoids a member after its service has failed.</summary>
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(10);
+
     /// <summary>
     /// Returns the open incident, or null. Three consecutive failures open one if the last two ended short terms. Short terms that ended
     /// otherwise are skipped. Only a term that lasts ends the incident.
@@ -54,12 +57,68 @@ internal static class FailureHistory
         return 0;
     }
 
+    /// <summary>Whether the current term follows a service failure, and has not lasted yet.</summary>
+    public static bool IsUnproven(ElectionState election, DateTimeOffset now) =>
+        election is { IsVacant: false, Cause: VacancyCause.ServiceFailed, History.Length: > 1 }
+        && AgeOf(election.Since, now) < TimeToLastAfter(election, election.History.Length - 2);
+
+    /// <summary>
+    /// Returns the members whose latest term ended in a recent service failure that is probably their own, because a later term has lasted
+    /// or because the service ran until it was handed over to them. Work that keeps failing everywhere meets neither condition.
+    /// </summary>
+    public static IReadOnlyList<string> FindFailedMembers(ElectionState election, DateTimeOffset now)
+    {
+        var age = AgeOf(election.Since, now);
+        if (age >= RetryDelay)
+        {
+            return [];
+        }
+
+        List<string>? members = null;
+        var longestLater = election.IsVacant ? TimeSpan.Zero : age;
+        var hasLasted = false;
+        for (var index = EndedTerm.CountIn(election) - 1; index >= 0; index--)
+        {
+            var term = EndedTerm.At(election, index);
+            if (AgeOf(term.EndedAt, now) >= RetryDelay)
+            {
+                break;
+            }
+
+            if (!term.IsServiceFailure)
+            {
+                longestLater = term.Duration > longestLater ? term.Duration : longestLater;
+                continue;
+            }
+
+            // A term is measured only against the failures directly before it.
+            hasLasted |= longestLater >= TimeToLastAfter(election, index);
+            longestLater = TimeSpan.Zero;
+            var failedAfterHandover = term.IsShort && election.History[index].Cause == VacancyCause.HandedOver;
+            if ((hasLasted || failedAfterHandover) && !HasLedAgain(election, index))
+            {
+                members ??= [];
+                members.Add(term.Member);
+            }
+        }
+
+        return members is null ? Array.Empty<string>() : members;
+    }
+
+    /// <summary>A time far in the future counts as old, so that a wrong wall clock cannot suspend balancing for long.</summary>
+    private static TimeSpan AgeOf(DateTimeOffset time, DateTimeOffset now) => (now - time).Duration();
+
+    private static bool HasLedAgain(ElectionState election, int index) =>
+        election.History.Skip(index + 1).Any(later => later.Leader.Member == election.History[index].Leader.Member);
+
+    private static TimeSpan TimeToLastAfter(ElectionState election, int index) =>
+        TimeToLast(EndedTerm.At(election, Math.Max(0, index - 1)), EndedTerm.At(election, index));
+
     /// <summary>Returns the incident that was open when the last term ended, or null.</summary>
     private static FailureIncident? Replay(ElectionState election, FailureIncident? earlier)
     {
         // A complete history needs no earlier result, which could be of a removed election with the same name.
-        var isStartKnown = election.History.Length < ElectionState.HistoryLength;
-        var incident = isStartKnown ? null : earlier;
+        var incident = election.History.Length < ElectionState.HistoryLength ? null : earlier;
         var knownThrough = incident?.LastFailure.Term ?? 0;
         var failures = 0;
         EndedTerm previous = default;
@@ -70,13 +129,11 @@ internal static class FailureHistory
             if (hasLasted)
             {
                 incident = null;
-                isStartKnown = true;
             }
 
             if (!term.IsShort || (hasLasted && !term.IsFailure))
             {
                 failures = 0;
-                isStartKnown = true;
             }
 
             if (!term.IsFailure)
@@ -87,10 +144,7 @@ internal static class FailureHistory
             failures++;
             if (term.Term > knownThrough && failures >= FailuresPerIncident)
             {
-                incident = new FailureIncident(incident?.OpenedBy ?? term, term, TimeToLast(previous, term))
-                {
-                    IsStartKnown = incident?.IsStartKnown ?? isStartKnown,
-                };
+                incident = new FailureIncident(term, TimeToLast(previous, term));
             }
 
             previous = term;

@@ -12,6 +12,9 @@ public sealed record BalanceReport
     /// <summary>The elections that are excluded from balancing, regardless of their leader.</summary>
     public required IReadOnlyList<BalanceExclusion> LeftOut { get; init; }
 
+    /// <summary>The members that were avoided because of a starved thread pool or a recent service failure, once for each reason.</summary>
+    public IReadOnlyList<SkippedMember> SkippedMembers { get; init => field = value ?? []; } = [];
+
     /// <summary>How many distinct operators must approve the handovers; 0 if none of them needs approval.</summary>
     public int ApprovalsNeeded { get; init; }
 

@@ -61,7 +61,9 @@ internal sealed class CoordinatorMessageHandler(
                 break;
             case SessionMessage.Explained explained:
                 requests.Explained(explained.Key);
-                var explanation = explained.Explanation is { } sent ? sent with { StarvedMembers = explained.StarvedMembers } : null;
+                var explanation = explained.Explanation is { } sent
+                    ? sent with { StarvedMembers = explained.StarvedMembers, StalledMembers = explained.StalledMembers }
+                    : null;
                 output(new SessionOutput.Explained(explained.Key, explanation));
                 break;
             case SessionMessage.CommandResponse response when requests.Complete(response.Result):

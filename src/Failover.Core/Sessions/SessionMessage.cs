@@ -176,6 +176,10 @@ internal abstract record SessionMessage
         /// <summary>See <see cref="Operations.Explanation.StarvedMembers"/>. Null if there are none, and from an earlier release.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<string>? StarvedMembers { get; init; }
+
+        /// <inheritdoc cref="Operations.Explanation.StalledMembers"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<string>? StalledMembers { get; init; }
     }
 
     /// <summary>From the coordinator: a request to probe a member and report the result.</summary>

@@ -87,6 +87,7 @@ internal sealed class DriverLoop(
     private void Handle(Input input)
     {
         context.Session.UnreadSince = context.Coordinator.UnreadSince = input.ArrivedAt;
+        context.Coordinator.WallClock = context.TimeProvider.GetUtcNow();
         if (context.Now >= context.Session.WakeAt)
         {
             // A renewal that is due does not wait for the end of the batch.
@@ -102,6 +103,7 @@ internal sealed class DriverLoop(
     {
         var now = context.Now;
         context.Session.UnreadSince = context.Coordinator.UnreadSince = context.Inbox.WaitingSince;
+        context.Coordinator.WallClock = context.TimeProvider.GetUtcNow();
         notifier.Tick(now);
         context.Session.Tick(now);
         ExecuteOutputs();

@@ -103,6 +103,20 @@ public sealed class BalanceTests
     }
 
     [Fact]
+    public async Task A_skipped_member_is_named_and_the_result_is_not_called_balanced()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var report = new BalanceReport { Moves = [], LeftOut = [], SkippedMembers = [new("n2", "its thread pool is starved")] };
+        member.Always(Route, Reply.Json(report, FailoverJson.Default.BalanceReport));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("balance", "--yes"));
+
+        Assert.Contains("Skipped member n2, because its thread pool is starved.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("balanced", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task There_is_no_prompt_without_moves()
     {
         await using var member = await FakeMember.StartAsync();

@@ -217,6 +217,74 @@ public sealed class BalancerTests
         Assert.Equal((32, 0), (_cluster.CountLed("b", Orders), _cluster.CountLed("c", Orders)));
     }
 
+    [Theory]
+    [InlineData("a", 32)]
+    [InlineData("b", 0)]
+    [InlineData(CoreCluster.Voter, 0)]
+    public void An_overloaded_member_gives_up_only_its_excess_and_receives_nothing(string overloaded, int moves)
+    {
+        CountMoves(() => Start("a"));
+        _cluster.Overloaded.Add(overloaded);
+
+        Assert.Equal(moves, CountMoves(() => Start("b")));
+        Assert.Equal(0, CountMoves(() => { }));
+    }
+
+    [Fact]
+    public void An_explanation_reports_a_pool_as_stalled_after_ten_seconds_without_progress()
+    {
+        _cluster.Overloaded.UnionWith(["a", "b"]);
+        CountMoves(() => Start("a", "b"));
+        _cluster.Starved.Add("a");
+
+        Assert.Empty(ExplainAfter(7).StalledMembers!);
+        Assert.Equal(["a"], ExplainAfter(4).StalledMembers!);
+
+        Explanation ExplainAfter(int seconds)
+        {
+            _cluster.Run(seconds);
+            _cluster["b"].Submit(new SessionMessage.Query($"after {seconds}", "orders.0", _cluster.Log.State.Index));
+            _cluster.Run(0.1);
+            return _cluster.Explanation!;
+        }
+    }
+
+    [Fact]
+    public void A_member_whose_service_failed_keeps_its_other_partitions_and_receives_none_for_ten_minutes()
+    {
+        CountMoves(() => Start("a", Balanced, 8));
+        CountMoves(() => Start("b", Balanced, 8));
+        Assert.Equal(2, CountMoves(() => Fail("b", count: 2)));
+
+        _cluster.Run(595 - Settled);
+        Assert.Equal([6, 2], _cluster.Shares(Orders));
+        Assert.Equal(2, CountMoves(() => _cluster.Run(5)));
+    }
+
+    [Fact]
+    public void A_drain_may_move_partitions_to_a_member_whose_service_failed()
+    {
+        CountMoves(() => Start("a", Balanced, 8));
+        CountMoves(() => Start("b", Balanced, 8));
+        CountMoves(() => Fail("b", count: 4));
+
+        _cluster.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "drain")));
+
+        Assert.Equal(8, _cluster.CountLed("b", Orders));
+    }
+
+    [Fact]
+    public void A_failure_in_an_ordinary_election_does_not_keep_the_others_from_its_member()
+    {
+        CountMoves(() => _cluster.Start("a", settings => settings with { Registrations = [.. Jobs(Balanced.BalanceDelayMs)] }));
+        CountMoves(() => _cluster.Start("b", settings => settings with { Registrations = [.. Jobs(Balanced.BalanceDelayMs)] }));
+
+        CountMoves(() => Fail("b", count: 3));
+
+        Assert.Equal([3, 3], _cluster.Shares("job"));
+        Assert.Distinct(_cluster.Promotions.Select(promotion => promotion.Election));
+    }
+
     [Fact]
     public void A_member_with_a_lower_priority_receives_nothing()
     {
@@ -230,7 +298,7 @@ public sealed class BalancerTests
     {
         CountMoves(() => Start("a", Balanced, 2));
         Array.ForEach(
-            ["orders.0", "orders.1"], election => _cluster["a"].Resign(election, 1, VacancyCause.ServiceFailed, "failed", 100_000));
+            ["orders.0", "orders.1"], election => _cluster["a"].Resign(election, 1, VacancyCause.Resigned, "resigned", 100_000));
         CountMoves(() => Start("b", Balanced, 2));
         Assert.Equal(2, _cluster.CountLed("b", Orders));
 
@@ -271,6 +339,14 @@ public sealed class BalancerTests
 
     private void Start(string member, Registration registration, int count = 64) =>
         _cluster.Start(member, settings => WithSet(settings, registration, count));
+
+    private void Fail(string member, int count)
+    {
+        foreach (var (election, term) in _cluster.HeldBy(member).Take(count))
+        {
+            _cluster[member].Resign(election, term, VacancyCause.ServiceFailed, "failed", 30_000);
+        }
+    }
 
     /// <summary>Counts the promotions from a change until the cluster has settled.</summary>
     private int CountMoves(Action change)

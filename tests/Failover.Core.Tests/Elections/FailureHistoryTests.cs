@@ -57,7 +57,7 @@ public sealed class FailureHistoryTests
         Fail(0, 0);
         Assert.Null(Read());
         Fail(0);
-        Assert.Equal(7, Read()!.OpenedBy.Term);
+        Assert.Equal(7, Read()!.LastFailure.Term);
     }
 
     [Theory]
@@ -65,7 +65,7 @@ public sealed class FailureHistoryTests
     [InlineData(100, VacancyCause.CrashConfirmed)]
     [InlineData(360, VacancyCause.ServiceFailed)]
     [InlineData(10, VacancyCause.LeaseExpired)]
-    public void An_incident_keeps_its_identity_after_its_start_has_left_the_history(int seconds, VacancyCause end)
+    public void An_incident_stays_open_after_its_start_has_left_the_history(int seconds, VacancyCause end)
     {
         Fail(240, 240, 240);
         var incident = Read();
@@ -73,19 +73,57 @@ public sealed class FailureHistoryTests
         {
             _builder.RunTerm("a", seconds, end);
             incident = Read(incident);
-            Assert.True(incident is { OpenedBy.Term: 3, IsStartKnown: true }, $"after {term} terms: {incident}");
+            Assert.NotNull(incident);
         }
 
-        Fail(600, 0, 0);
-        Assert.Equal(_builder.Term(), Read(incident)!.OpenedBy.Term);
+        Fail(600);
+        Assert.Null(Read(incident));
     }
 
     [Fact]
-    public void A_new_reader_finds_an_old_incident_but_not_its_start()
+    public void A_new_reader_finds_an_old_incident()
     {
         Fail(new int[50]);
-        Assert.False(Read()!.IsStartKnown);
+        Assert.Equal(50, Read()!.LastFailure.Term);
     }
+
+    [Theory]
+    [InlineData(199, true, "")]
+    [InlineData(200, false, "b a")]
+    [InlineData(550, false, "b")]
+    [InlineData(600, false, "")]
+    [InlineData(-86_400, false, "")]
+    public void Members_count_as_failed_from_when_another_has_lasted_until_ten_minutes_after_their_failure(
+        int seconds, bool isUnproven, string failed)
+    {
+        _builder.RunTerm("c", 0).RunTerm("a", 0).RunTerm("b", 100).Lead("c").Now += TimeSpan.FromSeconds(seconds);
+
+        Assert.Equal(isUnproven, FailureHistory.IsUnproven(_builder.Election, _builder.Now));
+        Assert.Equal(failed, ReadFailedMembers());
+    }
+
+    [Theory]
+    [InlineData(VacancyCause.ServiceFailed, "a")]
+    [InlineData(VacancyCause.CrashConfirmed, "")]
+    public void A_service_failure_still_counts_against_its_member_after_the_election_has_moved(VacancyCause end, string failed)
+    {
+        _builder.RunTerm("a", 0, end).RunTerm("b", 60, VacancyCause.HandedOver).Lead("c");
+        Assert.Equal(failed, ReadFailedMembers());
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(100)]
+    public void A_failure_after_a_handover_counts_at_once_but_not_after_the_work_has_failed_everywhere(int seconds)
+    {
+        _builder.RunTerm("a", 3_600, VacancyCause.HandedOver).RunTerm("b", seconds);
+        Assert.Equal("b", ReadFailedMembers());
+
+        _builder.RunTerm("c", seconds).RunTerm("a", seconds).RunTerm("b", seconds).Lead("c").Now += TimeSpan.FromSeconds(seconds);
+        Assert.Equal("", ReadFailedMembers());
+    }
+
+    private string ReadFailedMembers() => string.Join(' ', FailureHistory.FindFailedMembers(_builder.Election, _builder.Now));
 
     private FailureIncident? Read(FailureIncident? earlier = null) => FailureHistory.FindIncident(_builder.Election, _builder.Now, earlier);
 

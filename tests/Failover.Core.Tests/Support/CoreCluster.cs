@@ -59,8 +59,11 @@ internal sealed class CoreCluster
     /// <summary>The latest data format that <see cref="Outdated"/> members announce.</summary>
     public int OutdatedFormat { get; set; }
 
-    /// <summary>The members whose renewals report a starved thread pool.</summary>
+    /// <summary>The members whose renewals report a starved thread pool that makes no progress.</summary>
     public HashSet<string> Starved { get; } = [];
+
+    /// <summary>The members whose renewals report a thread pool in which every probe waits for 2 s.</summary>
+    public HashSet<string> Overloaded { get; } = [];
 
     /// <summary>Whether proposals time out. They stay in the log, and are committed before the next one that succeeds.</summary>
     public bool ProposalsTimeOut { get; set; }
@@ -116,6 +119,9 @@ internal sealed class CoreCluster
     public int[] Shares(string prefix) =>
         [.. _nodes.Select(node => CountLed(node.Settings.Member, prefix)).Where(count => count > 0).OrderDescending()];
 
+    /// <summary>The term of each election whose service runs on the member.</summary>
+    public IReadOnlyDictionary<string, long> HeldBy(string member) => Find(member).Held;
+
     public int CountLed(string member, string prefix) =>
         Find(member).Held.Keys.Count(election => election.StartsWith(prefix, StringComparison.Ordinal));
 
@@ -124,6 +130,8 @@ internal sealed class CoreCluster
         for (var end = _now + TimeSpan.FromSeconds(seconds); _now < end;)
         {
             _now += Step;
+            Log.Now += Step;
+            _coordinator.WallClock = Log.Now;
             foreach (var node in _nodes)
             {
                 while (node.Stopping.TryDequeue(out var release))
@@ -183,6 +191,10 @@ internal sealed class CoreCluster
                 break;
             case SessionOutput.Send { Message: SessionMessage.Renew renewal } send when Starved.Contains(node.Settings.Member):
                 _coordinator.Received(send.Channel, renewal with { ThreadPool = new ThreadPoolReport(5_000, 6_000) }, _now);
+                break;
+            case SessionOutput.Send { Message: SessionMessage.Renew renewal } send when Overloaded.Contains(node.Settings.Member):
+                var report = new ThreadPoolReport(2_000, 2_000 + ((int)_now.TotalMilliseconds % 2_000));
+                _coordinator.Received(send.Channel, renewal with { ThreadPool = report }, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Renew renewal } send:
                 _coordinator.Received(send.Channel, renewal with { ThreadPool = new ThreadPoolReport(0, 0) }, _now);

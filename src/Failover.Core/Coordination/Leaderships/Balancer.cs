@@ -61,7 +61,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
         }
     }
 
-    public void Rebalance(EntryPlan plan)
+    public void Rebalance(EntryPlan plan, DateTimeOffset wallClock)
     {
         if (context.Now < _nextRound)
         {
@@ -82,7 +82,7 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
             {
                 // A balanced group is checked again, because quarantines, pauses and positions change without a membership change.
                 var idleInterval = delay > MinIdleInterval ? delay : MinIdleInterval;
-                group.DueAt = context.Now + (StartHandOvers(plan, name, group) ? RoundInterval : idleInterval);
+                group.DueAt = context.Now + (StartHandOvers(plan, name, group, wallClock) ? RoundInterval : idleInterval);
             }
 
             context.Wake(group.DueAt);
@@ -107,22 +107,29 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
         && candidates.WhyUnavailable(session) is null;
 
     /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be for now.</summary>
-    private bool StartHandOvers(EntryPlan plan, string name, Group group)
+    private bool StartHandOvers(EntryPlan plan, string name, Group group, DateTimeOffset wallClock)
     {
         if (starvation.WouldDelayEntry)
         {
             return false;
         }
 
-        // A starved member could neither release a leadership nor start one. It stays available, or each spike would restart the delay.
-        HashSet<SessionId> responsive = [.. group.Available.Where(session => !starvation.IsStarved(session))];
         var state = plan.State;
-        List<LeadershipPlacement> placements = [];
+        var failed = new FailedTargets(state, wallClock);
+        List<ElectionState> examined = [];
         Dictionary<string, int> otherLoads = [];
         var room = MaxHandOvers;
         var count = 0;
         foreach (var election in FindElections(state, name))
         {
+            // A change in the entry that is being planned has no time yet, so only the committed history is read.
+            var isCommitted = election.Since != default;
+            if (!isCommitted && election.Cause == VacancyCause.ServiceFailed)
+            {
+                return true;
+            }
+
+            failed.Add(isCommitted ? election : context.State.Elections.GetValueOrDefault(election.Name) ?? election);
             var isExamined = count++ / MaxExamined == group.Slice;
             if (election.HandOver is not null)
             {
@@ -135,9 +142,9 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
                 continue;
             }
 
-            if (isExamined)
+            if (isExamined && election.HandOver is null && !FailureHistory.IsUnproven(election, wallClock))
             {
-                placements.Add(new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, responsive)));
+                examined.Add(election);
             }
             else
             {
@@ -145,6 +152,8 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
             }
         }
 
+        var placements = examined.ConvertAll(election => new LeadershipPlacement(
+            election.Name, election.Leader!.Value.Member, FindHolders(state, election, name, group.Available, failed)));
         var moves = LeadershipSpread.Plan(placements, maxSteps: room, otherLoads);
         foreach (var move in moves.Take(room).TakeWhile(_ => !plan.IsFull))
         {
@@ -179,23 +188,30 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
     }
 
     /// <summary>Returns the members that may lead the election, or none if its leadership must not move.</summary>
-    private string[] FindHolders(ClusterState state, ElectionState election, string group, HashSet<SessionId> available)
+    private string[] FindHolders(
+        ClusterState state, ElectionState election, string group, HashSet<SessionId> available, FailedTargets failed)
     {
         if (!AllowsBalancing(election.Policy)
             || election.Leader is not { } leader
             || !available.Contains(leader)
+            || starvation.IsStalled(leader)
             || (group == Ordinary && !_movable.Contains((leader, election.Name))))
         {
             return [];
         }
 
+        // A leader that is not a target remains a holder, or it would lose everything instead of its excess.
         var position = candidates.PositionOf(election.Name, leader.Member);
         return
         [
             .. BalanceRules.FindHolders(state, election)
-                .Where(member => available.Contains(state.SessionOf(member)!.Id))
+                .Where(member => member == leader.Member || IsTarget(state.SessionOf(member)!.Id))
                 .Where(member => candidates.PositionOf(election.Name, member) >= position),
         ];
+
+        // A starved member stays available, or each spike would restart the delay.
+        bool IsTarget(SessionId session) =>
+            available.Contains(session) && !starvation.IsStarved(session) && !failed.Contains(election.Name, session.Member);
     }
 
     /// <summary>If automatic promotions are limited, they are reserved for failures.</summary>

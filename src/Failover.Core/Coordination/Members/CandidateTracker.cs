@@ -40,6 +40,9 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
 
     public bool IsStarved(SessionId session) => starvation.IsStarved(session);
 
+    /// <inheritdoc cref="StarvationTracker.IsStalled" />
+    public bool IsStalled(SessionId session) => starvation.IsStalled(session);
+
     public long PositionOf(string election, string member) => _positions.GetValueOrDefault((election, member));
 
     public int LeadershipsOf(string member) => _leaderships.GetValueOrDefault(member);

@@ -8,6 +8,8 @@ namespace Failover.Coordination.Members;
 /// </summary>
 internal sealed class StarvationTracker(TermContext context)
 {
+    private static readonly TimeSpan StallTime = TimeSpan.FromSeconds(10);
+
     /// <summary>The latest report of each open session. It outlives the session's channel.</summary>
     private readonly Dictionary<SessionId, Received> _reports = [];
 
@@ -28,11 +30,16 @@ internal sealed class StarvationTracker(TermContext context)
 
     public bool IsStarved(SessionId session) => _reports.TryGetValue(session, out var received) && received.IsStarved;
 
+    /// <summary>Whether the pool is starved and makes no progress. A pool that is only slow can still stop a leader service.</summary>
+    public bool IsStalled(SessionId session) =>
+        _reports.TryGetValue(session, out var received) && received.IsStarved && context.Now - received.ProgressAt >= StallTime;
+
     public void Record(Link link, ThreadPoolReport? report)
     {
         if (report is not null)
         {
-            _reports[link.Id] = new Received(report, link.Session.Lease?.Lease ?? context.Settings.Timing.Lease, context.Now);
+            var lease = link.Session.Lease?.Lease ?? context.Settings.Timing.Lease;
+            _reports[link.Id] = new Received(report, lease, context.Now, FindLastProgress(link.Id, report, lease));
         }
     }
 
@@ -61,6 +68,17 @@ internal sealed class StarvationTracker(TermContext context)
         return electors >= Quorum;
     }
 
+    /// <summary>The reported age falls whenever a probe has run.</summary>
+    private TimeSpan FindLastProgress(SessionId session, ThreadPoolReport report, TimeSpan lease)
+    {
+        if (!_reports.TryGetValue(session, out var previous))
+        {
+            return context.Now - TimeSpan.FromMilliseconds(report.DelayMs);
+        }
+
+        return report.AgeMs < previous.Report.AgeMs || !report.IsStarved(lease) ? context.Now : previous.ProgressAt;
+    }
+
     private bool CouldVote(SessionId voter, TimeSpan starvedSince)
     {
         var received = _reports[voter];
@@ -84,7 +102,7 @@ internal sealed class StarvationTracker(TermContext context)
 
     private bool IsSelf(SessionId session) => session.Member == context.Settings.Self;
 
-    private readonly record struct Received(ThreadPoolReport Report, TimeSpan Lease, TimeSpan At)
+    private readonly record struct Received(ThreadPoolReport Report, TimeSpan Lease, TimeSpan At, TimeSpan ProgressAt)
     {
         public bool IsStarved => Report.IsStarved(Lease);
     }

@@ -50,9 +50,18 @@ internal sealed class ElectionExplainer(
 
     private void Respond(Link link, SessionMessage.Query query)
     {
-        string[] starved = [.. context.OpenSessions.Select(session => session.Id).Where(candidates.IsStarved).Select(id => id.Member)];
+        SessionId[] starved = [.. context.OpenSessions.Select(session => session.Id).Where(candidates.IsStarved)];
         var response = new SessionMessage.Explained(query.Key, Explain(query.Election));
-        context.Send(link, response with { StarvedMembers = starved.Length > 0 ? starved : null });
+        if (starved.Length > 0)
+        {
+            response = response with
+            {
+                StarvedMembers = [.. starved.Select(id => id.Member)],
+                StalledMembers = [.. starved.Where(candidates.IsStalled).Select(id => id.Member)],
+            };
+        }
+
+        context.Send(link, response);
     }
 
     private Explanation? Explain(string name)

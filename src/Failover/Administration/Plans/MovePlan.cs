@@ -8,6 +8,8 @@ internal sealed record MovePlan(PlannedMove[] Moves, PlannedGroup[] Groups, Bala
     /// <summary>The rest of an interrupted plan keeps the part for the named elections that its operators approved.</summary>
     public PlanDigest Digest { get; init; } = new(PlanDigest.OfNamed(Moves), [.. Groups.Select(PlanDigest.OfGroup)]);
 
+    public SkippedMember[] SkippedMembers { get; init; } = [];
+
     /// <summary>How many distinct operators the strictest policy requires.</summary>
     public int ApprovalsNeeded => Moves.Select(move => move.Approvals).DefaultIfEmpty().Max();
 
@@ -27,7 +29,8 @@ internal sealed record MovePlan(PlannedMove[] Moves, PlannedGroup[] Groups, Bala
     public PlanDifference CompareWith(PlanDigest reviewed) =>
         ApprovalsNeeded == 0 ? PlanDifference.None : Compare(reviewed, minApprovals: 1);
 
-    public BalanceReport ToReport() => new() { Moves = [.. Moves.Select(move => move.Move)], LeftOut = LeftOut };
+    public BalanceReport ToReport() =>
+        new() { Moves = [.. Moves.Select(move => move.Move)], LeftOut = LeftOut, SkippedMembers = SkippedMembers };
 
     private PlanDifference Compare(PlanDigest approved, int minApprovals) =>
         Moves.Where(move => move.Approvals >= minApprovals).Select(move => move.GroupDigest).OfType<string>().Distinct()

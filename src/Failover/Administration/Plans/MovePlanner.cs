@@ -19,8 +19,8 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
     /// <summary>The members that stayed late, which are not awaited a second time.</summary>
     private readonly HashSet<string> _absent = [];
 
-    /// <summary>Whether nothing moves to or from a starved member. Not for an approved plan, which a short spike must not change.</summary>
-    public bool AvoidsStarvedMembers { get; init; }
+    /// <summary>Null for an approved plan, which neither a short spike nor the passing of time may change.</summary>
+    public BalanceLimits? Limits { get; init; }
 
     /// <summary>Returns the moves to the most even distribution. At least the first ones are confirmed with the coordinator.</summary>
     /// <param name="state">The state to plan on.</param>
@@ -60,12 +60,7 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
             {
                 var (placement, explanation) = (placements[name], explanations.GetValueOrDefault(name));
                 var best = FindBest(placement, explanation?.Candidates ?? [], leaving.Contains(name));
-                if (AvoidsStarvedMembers && explanation?.StarvedMembers is { } starved)
-                {
-                    best = starved.Contains(placement.Leader) ? [] : [.. best.Except(starved)];
-                }
-
-                placements[name] = placement with { Holders = best };
+                placements[name] = placement with { Holders = Limits?.WithoutStarved(placement.Leader, best, explanation) ?? best };
             }
         }
 
@@ -76,7 +71,8 @@ internal sealed class MovePlanner(Func<string[], Task<IReadOnlyList<Explanation>
                 return [.. FindSuccessors(state, election)];
             }
 
-            return mayBalance(election.Name) ? BalanceRules.FindHolders(state, election) : [];
+            var holders = mayBalance(election.Name) ? BalanceRules.FindHolders(state, election) : [];
+            return Limits?.WithoutFailed(election, holders) ?? holders;
         }
     }
 

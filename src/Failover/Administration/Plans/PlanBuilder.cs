@@ -73,14 +73,15 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
         var rewoundNames = rewound.Select(election => election.Name).ToHashSet();
         var planner = new MovePlanner(names => ExplainAsync(names, rewoundNames, cancellationToken), scope.Drained, time)
         {
-            AvoidsStarvedMembers = !scope.Approves,
+            Limits = scope.Approves ? null : new BalanceLimits(state, time.GetUtcNow()),
         };
         var moves = await planner
             .PlanAsync(movable, isDrain ? guarded : begun, name => !isDrain && scope.Includes(name), first, cancellationToken)
             .ConfigureAwait(false);
         PlannedGroup[] groups = scope.Approves ? [.. FindGroups(state, guarded)] : [];
         var digests = groups.ToDictionary(group => (group.Group, group.Policy), PlanDigest.OfGroup);
-        return new MovePlan([.. moves.Select(Describe)], groups, isDrain ? [] : FindExclusions(movable));
+        BalanceExclusion[] leftOut = isDrain ? [] : [.. FindExclusions(movable), .. planner.Limits?.Exclusions ?? []];
+        return new MovePlan([.. moves.Select(Describe)], groups, leftOut) { SkippedMembers = [.. planner.Limits?.SkippedMembers ?? []] };
 
         PlannedMove Describe(BalanceMove move)
         {

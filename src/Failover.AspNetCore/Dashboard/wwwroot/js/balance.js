@@ -18,7 +18,8 @@ export async function balance(path, body) {
   } while (report.remaining > 0 && report.moves.some(isDone));
 
   const all = [...moves.values()];
-  const skipped = report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`).join('');
+  const skipped = report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`).join('')
+    + (report.skippedMembers ?? []).map(({ member, reason }) => ` Skipped member ${member}, because ${reason}.`).join('');
   const groups = report.groups.map(({ group, successors }) => ` Any key of ${group} may go to ${successors.join(', ')}.`).join('');
   const lapsed = report.lapsedApprovals.map(({ actor, reason }) => ` The approval of ${actor} has lapsed, because ${reason}.`).join('');
   if (all.length === 0) {
