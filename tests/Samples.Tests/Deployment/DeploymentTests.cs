@@ -166,7 +166,7 @@ public sealed class DeploymentTests
         await File.WriteAllTextAsync(
             unit,
             Deployments.Text($"deploy/systemd/{name}")
-                .Replace(program, Environment.ProcessPath!, StringComparison.Ordinal)
+                .Replace(program, "/bin/sh", StringComparison.Ordinal)
                 .Replace("/opt/shop", folder.FullName, StringComparison.Ordinal),
             TestContext.Current.CancellationToken);
         using var verify = Process.Start(new ProcessStartInfo("systemd-analyze", ["verify", "--man=no", unit]) { RedirectStandardError = true })!;
