@@ -94,7 +94,7 @@ public static class SqlFence
 
         if (await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false) > 0
             || (!await RowExistsAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false)
-                && await TryInsertAsync(command, transaction, cancellationToken).ConfigureAwait(false)))
+                && await TryInsertAsync(command, transaction, term, writer, cancellationToken).ConfigureAwait(false)))
         {
             return;
         }
@@ -123,8 +123,9 @@ public static class SqlFence
         return highest <= term ? true : throw new StaleTermException(term, highest, writer);
     }
 
-    /// <summary>Inserts the election's row. Returns false if that fails, for example because another writer inserted it first.</summary>
-    private static async Task<bool> TryInsertAsync(DbCommand command, DbTransaction transaction, CancellationToken cancellationToken)
+    /// <summary>Inserts the election's row. Returns false if another writer inserted it first.</summary>
+    private static async Task<bool> TryInsertAsync(
+        DbCommand command, DbTransaction transaction, long term, Leadership? writer, CancellationToken cancellationToken)
     {
         // Use a savepoint, because in databases such as PostgreSQL an error aborts the transaction.
         if (transaction.SupportsSavepoints)
@@ -142,6 +143,12 @@ public static class SqlFence
             if (transaction.SupportsSavepoints)
             {
                 await transaction.RollbackAsync(Savepoint, cancellationToken).ConfigureAwait(false);
+            }
+
+            // Providers share no error code for a duplicate key. Without a visible row, the error stands, as for a timeout.
+            if (!await RowExistsAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false))
+            {
+                throw;
             }
 
             return false;
