@@ -8,14 +8,15 @@ namespace Failover.TestSupport;
 internal sealed class RecordingForwarder : IAsyncDisposable
 {
     private readonly int _target;
-    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly TcpListener _listener;
     private readonly CancellationTokenSource _ending = new();
     private readonly ConcurrentQueue<RecordedConnection> _connections = new();
     private readonly Task _accepting;
 
-    public RecordingForwarder(int target)
+    public RecordingForwarder(int target, int port = 0)
     {
         _target = target;
+        _listener = new TcpListener(IPAddress.Loopback, port);
         _listener.Start();
         _accepting = AcceptAsync();
     }

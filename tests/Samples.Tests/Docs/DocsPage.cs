@@ -36,14 +36,15 @@ internal sealed partial class DocsPage
 
     private readonly List<CSharpCompilation> _examples = [];
 
-    public DocsPage(string path, bool isWebProject = true)
+    /// <summary>Compiles a page. <paramref name="edit"/> changes each example first, as a reader might.</summary>
+    public DocsPage(string path, bool isWebProject = true, Func<string, string>? edit = null)
     {
         List<MemberDeclarationSyntax> types = [];
         List<UsingDirectiveSyntax> usings = [];
         foreach (Match block in Block().Matches(File.ReadAllText(Path.Combine(Repository.Root, path))))
         {
             var line = File.ReadAllText(Path.Combine(Repository.Root, path))[..block.Groups[1].Index].Count(letter => letter == '\n');
-            var example = Parse(block.Groups[1].Value);
+            var example = Parse(edit?.Invoke(block.Groups[1].Value) ?? block.Groups[1].Value);
             var own = example.Members.Where(member => member is not GlobalStatementSyntax).ToList();
             types.RemoveAll(type => own.Any(other => NameOf(other) == NameOf(type)));
             var earlier = SyntaxFactory.CompilationUnit().WithMembers(SyntaxFactory.List(types)).WithUsings(SyntaxFactory.List(usings));

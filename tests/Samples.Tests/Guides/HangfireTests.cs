@@ -3,6 +3,9 @@ using Failover;
 using Hangfire;
 using Hangfire.InMemory;
 using Hangfire.Logging;
+using Hangfire.PostgreSql;
+using Hangfire.PostgreSql.Factories;
+using Hangfire.Server;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Samples.Tests.Docs;
@@ -48,8 +51,74 @@ public sealed class HangfireTests : IDisposable
         Assert.Contains(nameof(BackgroundJobServerHostedService), error.Message, StringComparison.Ordinal);
     }
 
+    [MoreFact]
+    public async Task A_handover_waits_for_a_job_that_outlasts_the_default_timeout()
+    {
+        await using var database = await PostgresDatabase.CreateAsync();
+        await using var scenario = CreateScenario(database);
+
+        // This timeout cannot be shortened, because the test must fail if the recipe leaves it at its default.
+        await scenario.RunHandOversAsync(new BackgroundJobServerOptions().ShutdownTimeout + TimeSpan.FromSeconds(2));
+    }
+
+    [MoreFact]
+    public async Task Jobs_complete_in_every_term_after_a_lease_expired_during_one()
+    {
+        await using var database = await PostgresDatabase.CreateAsync();
+        await using var scenario = CreateScenario(database);
+
+        await scenario.RunExpiryAsync(isCancellable: false);
+    }
+
+    [MoreFact]
+    public async Task The_job_of_a_crashed_server_is_retried_after_the_invisibility_timeout()
+    {
+        var options = new PostgreSqlStorageOptions();
+        Assert.Equal(TimeSpan.FromMinutes(30), options.InvisibilityTimeout);
+        await using var database = await PostgresDatabase.CreateAsync();
+        var storage = OpenStorage(database, options);
+        var client = new BackgroundJobClient(storage);
+
+        // A crash leaves a job that was fetched, but neither completed nor returned.
+        client.Enqueue<LongJob>(job => job.RunAsync(1, null!));
+        using var connection = storage.GetConnection();
+        using var abandoned = connection.FetchNextJob(["default"], TestContext.Current.CancellationToken);
+        client.Enqueue<LongJob>(job => job.RunAsync(2, null!));
+        using var work = new WorkLog();
+        await using var cluster = new RecipeCluster(
+            Recipe, services => services.AddSingleton(work).AddHangfire(hangfire => hangfire.UseStorage(storage)));
+        await cluster.StartVoterAsync();
+        await work.WaitForCompletionAsync(2);
+        Assert.Equal(0, work.CountStarts(1));
+
+        options.InvisibilityTimeout = TimeSpan.FromSeconds(2);
+
+        await work.WaitForCompletionAsync(1);
+    }
+
     // Hangfire would keep logging to the disposed host.
     public void Dispose() => LogProvider.SetCurrentLogProvider(null);
+
+    private static PostgreSqlStorage OpenStorage(PostgresDatabase database, PostgreSqlStorageOptions options)
+    {
+        options.QueuePollInterval = TimeSpan.FromMilliseconds(500);
+        return new PostgreSqlStorage(new NpgsqlConnectionFactory(database.ConnectionString, options), options);
+    }
+
+    private static QueueScenario CreateScenario(PostgresDatabase database)
+    {
+        var storage = OpenStorage(database, new PostgreSqlStorageOptions());
+        return new QueueScenario(
+            Recipe,
+            services => services.AddHangfire(hangfire => hangfire.UseStorage(storage)),
+            (leader, item) => Task.FromResult(leader.Get<IBackgroundJobClient>().Enqueue<LongJob>(job => job.RunAsync(item, null!))));
+    }
+
+    /// <summary>Takes no token, so it cannot be cancelled. Hangfire supplies the context.</summary>
+    public sealed class LongJob(WorkLog work)
+    {
+        public Task RunAsync(int item, PerformContext context) => work.ProcessAsync(item, context.ServerId, CancellationToken.None);
+    }
 
     public sealed class Job(ConcurrentQueue<string> done)
     {

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using Failover;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -14,39 +14,36 @@ public sealed class MassTransitTests
     [Fact]
     public async Task Only_the_leader_consumes_and_the_standby_stays_ready_and_eligible()
     {
+        using var work = new WorkLog();
+        var page = new DocsPage(
+            "docs/guides/hosted-services.md",
+            edit: code => Shipper.InsertInto(code)
+                .Replace("UsingRabbitMq", "UsingInMemory", StringComparison.Ordinal)
+                .Replace(".AddElection(", ".UseHealthChecks().AddElection(", StringComparison.Ordinal));
         await using var cluster = new RecipeCluster(
-            new DocsPage("docs/guides/hosted-services.md").LoadApplication("AddMassTransit("),
+            page.LoadApplication("AddMassTransit("),
             services =>
             {
                 // MassTransit would otherwise report its usage to its vendor.
                 services.Configure<UsageTelemetryOptions>(telemetry => telemetry.Enabled = false);
-                services.AddSingleton(new ConcurrentQueue<Order>());
-                services.AddFailover(options => options.UnhealthyGracePeriod = TimeSpan.Zero).UseHealthChecks();
+
+                // Without a grace period, a bus that is still starting would make its member ineligible.
+                services.Configure<MassTransitHostOptions>(host => host.WaitUntilStarted = true);
+                services.AddSingleton(work);
+                services.Configure<FailoverOptions>(options => options.UnhealthyGracePeriod = TimeSpan.Zero);
             });
 
         await cluster.RunTermsAsync(async (leader, standby, term) =>
         {
-            await Eventually.TrueAsync(
-                () => leader.Get<IBusControl>().CheckHealth().Status == BusHealthStatus.Healthy, () => $"{leader.Name} has no running bus");
-            await leader.Get<IBus>().Publish(new Order(term), Token).SoonAsync();
-            await Eventually.TrueAsync(
-                () => leader.Get<ConcurrentQueue<Order>>().Contains(new Order(term)), () => $"{leader.Name} consumed nothing");
+            await Shipper.PublishAsync(leader, term);
+            Assert.Equal(leader.Name, await work.WaitForCompletionAsync(term));
 
-            Assert.Equal(BusHealthStatus.Unhealthy, standby.Get<IBusControl>().CheckHealth().Status);
-            var readiness = await standby.Get<HealthCheckService>().CheckHealthAsync(check => check.Tags.Contains("ready"), Token);
-            Assert.Equal(HealthStatus.Degraded, readiness.Status);
+            Assert.False(Shipper.IsConnectedTo(standby.Get<IBusControl>()));
+            await Eventually.TrueAsync($"{standby.Name} is not ready", async () =>
+            {
+                var readiness = await standby.Get<HealthCheckService>().CheckHealthAsync(check => check.Tags.Contains("ready"), Token);
+                return readiness.Status == HealthStatus.Healthy;
+            });
         });
-    }
-
-    public sealed record Order(int Number);
-
-    /// <summary>The recipe finds this consumer in the application's assembly.</summary>
-    public sealed class Shipper(ConcurrentQueue<Order> shipped) : IConsumer<Order>
-    {
-        public Task Consume(ConsumeContext<Order> context)
-        {
-            shipped.Enqueue(context.Message);
-            return Task.CompletedTask;
-        }
     }
 }

@@ -90,6 +90,28 @@ public sealed class NightlyJobTests : IDisposable
         await running;
     }
 
+    [Fact]
+    public async Task Renaming_the_class_does_not_repeat_a_night()
+    {
+        RequireTimeZone();
+        _clock.SetUtcNow(new DateTimeOffset(2026, 12, 1, 4, 0, 0, TimeSpan.Zero));
+        var renamed = new DocsPage("docs/guides/scheduled-jobs.md", edit: code => code
+            .Replace("class DailyReport", "class SalesReport", StringComparison.Ordinal)
+            .Replace("<DailyReport>", "<SalesReport>", StringComparison.Ordinal));
+
+        Type[] versions = [Job, renamed.Load("SalesReport")];
+        for (var term = 1; term <= versions.Length; term++)
+        {
+            var election = Elect(term);
+            var running = election.RunAsync(CreateJob(versions[term - 1]));
+            await _clock.WaitForTimerAsync(TimeSpan.FromMinutes(1));
+            election.Revoke();
+            await running;
+        }
+
+        Assert.Equal(["2026-12-01"], Reports());
+    }
+
     public void Dispose()
     {
         _database.Dispose();
@@ -102,7 +124,7 @@ public sealed class NightlyJobTests : IDisposable
 
     private static FakeElection Elect(int term)
     {
-        var election = new FakeElection("jobs");
+        var election = new FakeElection("daily-report");
         for (var earlier = 1; earlier < term; earlier++)
         {
             election.ElectOther("n2");
@@ -112,7 +134,7 @@ public sealed class NightlyJobTests : IDisposable
         return election;
     }
 
-    private LeaderService CreateJob() => (LeaderService)Activator.CreateInstance(Job, _database, _clock)!;
+    private LeaderService CreateJob(Type? type = null) => (LeaderService)Activator.CreateInstance(type ?? Job, _database, _clock)!;
 
     /// <summary>Waits until the job has finished a check, and starts its next one.</summary>
     private async Task CheckAsync()

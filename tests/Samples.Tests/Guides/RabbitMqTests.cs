@@ -1,0 +1,154 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using Failover;
+using Failover.Testing;
+using MassTransit;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using RabbitMQ.Client;
+using Samples.Tests.Docs;
+
+namespace Samples.Tests.Guides;
+
+/// <summary>The MassTransit recipe of <c>docs/guides/hosted-services.md</c>, and a plain consumer, on a real broker.</summary>
+public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitMqServer>
+{
+    private static readonly Func<WebApplicationBuilder, WebApplication> Recipe =
+        new DocsPage("docs/guides/hosted-services.md", edit: Shipper.InsertInto).LoadApplication("AddMassTransit(");
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [MoreFact]
+    public async Task MassTransit_finishes_its_message_in_a_handover()
+    {
+        await using var scenario = await CreateBusScenarioAsync(consumerStopTimeout: Eventually.Limit);
+
+        await scenario.RunHandOversAsync(QueueScenario.BeyondForcedStop);
+    }
+
+    [MoreFact]
+    public async Task MassTransit_consumes_again_after_a_lease_expired_during_a_message()
+    {
+        await using var scenario = await CreateBusScenarioAsync(consumerStopTimeout: QueueScenario.BeyondForcedStop);
+
+        await scenario.RunExpiryAsync(isCancellable: true);
+    }
+
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task MassTransit_consumes_again_after_a_term_that_ended_during_a_broker_outage(bool wasConnected)
+    {
+        await DeleteBusQueueAsync();
+        using var port = new ReservedPort();
+        using var work = new WorkLog();
+        await using var cluster = new RecipeCluster(Recipe, services => ConfigureBus(services.AddSingleton(work), port.Number));
+        if (wasConnected)
+        {
+            await using var untilOutage = new RecordingForwarder(broker.Factory.Port, port.Number);
+            await cluster.StartAsync();
+            await Shipper.PublishAsync(cluster.Leader, 0);
+            await work.WaitForCompletionAsync(0);
+        }
+        else
+        {
+            await cluster.StartAsync();
+        }
+
+        await cluster.Leader.Log.WaitForAsync(0, "Connection Failed");
+
+        await cluster.HandOverAsync();
+        await using var forwarder = new RecordingForwarder(broker.Factory.Port, port.Number);
+        await Shipper.PublishAsync(cluster.Leader, 1);
+        Assert.Equal("b", await work.WaitForCompletionAsync(1));
+
+        await cluster.HandOverAsync();
+        await Shipper.PublishAsync(cluster.Leader, 2);
+        Assert.Equal("a", await work.WaitForCompletionAsync(2));
+
+        await cluster.Standby.Get<IBus>().Publish(new Shipper.Order(3), Token).SoonAsync();
+        Assert.Equal("a", await work.WaitForCompletionAsync(3));
+    }
+
+    [MoreFact]
+    public async Task A_plain_consumer_finishes_its_message_in_a_handover()
+    {
+        await using var connection = await broker.ConnectAsync();
+        await using var scenario = await CreatePlainScenarioAsync(connection);
+
+        await scenario.RunHandOversAsync(QueueScenario.BeyondForcedStop);
+    }
+
+    [MoreFact]
+    public async Task A_plain_consumer_consumes_again_after_a_lease_expired_during_a_message()
+    {
+        await using var connection = await broker.ConnectAsync();
+        await using var scenario = await CreatePlainScenarioAsync(connection);
+
+        await scenario.RunExpiryAsync(isCancellable: true);
+    }
+
+    [MoreFact]
+    public async Task The_broker_listens_only_on_loopback()
+    {
+        await using var connection = await broker.ConnectAsync();
+
+        var listeners = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().ToLookup(listener => listener.Port);
+        foreach (var port in broker.Ports)
+        {
+            Assert.NotEmpty(listeners[port]);
+            Assert.All(listeners[port], listener => Assert.True(IPAddress.IsLoopback(listener.Address)));
+        }
+    }
+
+    private static void ConfigureBus(IServiceCollection services, int port)
+    {
+        // MassTransit would otherwise report its usage to its vendor.
+        services.Configure<UsageTelemetryOptions>(telemetry => telemetry.Enabled = false);
+        services.Configure<RabbitMqTransportOptions>(transport => (transport.Host, transport.Port) = ("127.0.0.1", (ushort)port));
+    }
+
+    private async Task DeleteBusQueueAsync()
+    {
+        await using var connection = await broker.ConnectAsync();
+        await using var channel = await connection.CreateChannelAsync(cancellationToken: Token);
+        await channel.QueueDeleteAsync(nameof(Shipper), cancellationToken: Token);
+    }
+
+    private async Task<QueueScenario> CreateBusScenarioAsync(TimeSpan consumerStopTimeout)
+    {
+        await DeleteBusQueueAsync();
+        return new QueueScenario(
+            Recipe,
+            services =>
+            {
+                ConfigureBus(services, broker.Factory.Port);
+                services.PostConfigure<MassTransitHostOptions>(host =>
+                {
+                    // The test must not supply a timeout that the recipe lacks.
+                    if (host.ConsumerStopTimeout is not null)
+                    {
+                        host.ConsumerStopTimeout = consumerStopTimeout;
+                    }
+                });
+            },
+            Shipper.PublishAsync);
+    }
+
+    private async Task<QueueScenario> CreatePlainScenarioAsync(IConnection connection)
+    {
+        var channel = await connection.CreateChannelAsync(cancellationToken: Token);
+        await channel.QueueDeclareAsync(PlainConsumer.Queue, durable: true, exclusive: false, autoDelete: false, cancellationToken: Token);
+        await channel.QueuePurgeAsync(PlainConsumer.Queue, Token);
+        return new QueueScenario(
+            builder =>
+            {
+                builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
+                    .AddElection("orders")
+                    .AddLeaderHostedService<PlainConsumer>("orders");
+                return builder.Build();
+            },
+            services => services.AddSingleton(broker.Factory),
+            async (_, item) => await channel.BasicPublishAsync("", PlainConsumer.Queue, BitConverter.GetBytes(item), Token));
+    }
+}
