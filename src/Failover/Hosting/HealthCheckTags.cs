@@ -13,12 +13,12 @@ internal static class HealthCheckTags
     public static bool Selects(IEnumerable<string>? tags, HealthCheckRegistration check) =>
         !check.Tags.Contains(OwnTag) && (tags is null || tags.Intersect(check.Tags, StringComparer.Ordinal).Any());
 
-    /// <summary>Returns the probable fix for a tag that selects none of the checks.</summary>
-    public static string HintFor(string tag, ICollection<HealthCheckRegistration> checks)
+    /// <summary>Returns the probable fix for a tag that selects none of the checks. A tag read from a missing setting is null.</summary>
+    public static string HintFor(string? tag, ICollection<HealthCheckRegistration> checks)
     {
         const string AddTag = "Add the tag to your check with the tags parameter of AddCheck.";
         HealthCheckRegistration[] selectable = [.. checks.Where(check => Selects(null, check))];
-        if (Typos.FindIntended(tag, selectable.SelectMany(check => check.Tags)) is { } intended)
+        if (Typos.FindIntended(tag ?? "", selectable.SelectMany(check => check.Tags)) is { } intended)
         {
             return $"Did you mean '{intended}'? Tags are case-sensitive.";
         }
@@ -28,6 +28,7 @@ internal static class HealthCheckTags
             return $"'{named.Name}' is the name of a check, not a tag. {AddTag}";
         }
 
-        return checks.Any(check => check.Tags.Contains(tag)) ? $"Failover's own checks do not count. {AddTag}" : AddTag;
+        var isOnOwnCheck = checks.Any(check => check.Tags.Contains(tag, StringComparer.Ordinal));
+        return isOnOwnCheck ? $"Failover's own checks do not count. {AddTag}" : AddTag;
     }
 }

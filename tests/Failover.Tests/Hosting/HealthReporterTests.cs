@@ -179,16 +179,17 @@ public sealed class HealthReporterTests : IAsyncDisposable
     [InlineData("databse", "Did you mean 'database'?")]
     [InlineData("leader", "Failover's own checks do not count.")]
     [InlineData("queue", "Add the tag")]
-    public async Task A_tag_that_selects_no_check_is_logged_at_startup_with_its_near_miss(string tag, string hint)
+    [InlineData(null, "Add the tag")]
+    public async Task A_tag_that_selects_no_check_is_logged_at_startup_with_its_near_miss(string? tag, string hint)
     {
         using var logs = new LogRecorder();
 
-        await StartAsync(builder => builder.UseHealthChecks("ready", tag).Services.AddSingleton<ILoggerProvider>(logs).AddHealthChecks()
+        await StartAsync(builder => builder.UseHealthChecks("ready", tag!).Services.AddSingleton<ILoggerProvider>(logs).AddHealthChecks()
             .AddCheck<HealthyCheck>("postgres", tags: ["database", "db"])
             .AddCheck<HealthyCheck>("failover-leader-orders", tags: ["failover", "leader"]));
 
         var warning = Assert.Single(logs.Of(1304));
-        Assert.StartsWith($"UseHealthChecks: the tag '{tag}' selects no health check", warning, StringComparison.Ordinal);
+        Assert.StartsWith($"UseHealthChecks: the tag '{tag ?? "(null)"}' selects no health check", warning, StringComparison.Ordinal);
         Assert.Contains(hint, warning, StringComparison.Ordinal);
     }
 
