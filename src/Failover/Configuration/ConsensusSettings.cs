@@ -6,6 +6,8 @@ namespace Failover.Configuration;
 /// <summary>The cluster settings that the log needs, already validated by the options.</summary>
 internal sealed record ConsensusSettings
 {
+    public const long DefaultBytesPerSnapshot = 8 << 20;
+
     public required string ClusterId { get; init; }
 
     /// <summary>The name of this member: a key of <see cref="Members"/>.</summary>
@@ -40,5 +42,5 @@ internal sealed record ConsensusSettings
     public int EntriesPerSnapshot { get; init; } = 2_000;
 
     /// <summary>The size of applied entries that causes an earlier snapshot, because an entry may change many elections.</summary>
-    public long BytesPerSnapshot { get; init; } = 8 << 20;
+    public long BytesPerSnapshot { get; init; } = DefaultBytesPerSnapshot;
 }

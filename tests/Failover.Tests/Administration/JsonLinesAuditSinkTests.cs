@@ -130,6 +130,25 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
         Assert.Equal(saved, File.ReadAllBytes(FileName));
     }
 
+    /// <summary>The invalid first line would be reported if it were read. The zeros can be longer than the tail.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(300_000)]
+    public async Task Only_the_tail_of_a_large_file_is_read_and_repaired(int zeros)
+    {
+        var sink = new JsonLinesAuditSink(FileName);
+        await sink.WriteAsync([.. Enumerable.Range(1, 8_000).Select(number => Record(number))], Cancelled);
+        var intact = "not a record\n" + File.ReadAllText(FileName);
+        File.WriteAllText(FileName, intact + "{\"number\":80" + new string('\0', zeros));
+
+        Assert.Equal(8_000, await sink.ReadLastNumberAsync(Cancelled));
+        Assert.Equal(intact, File.ReadAllText(FileName));
+
+        File.AppendAllText(FileName, "a note\n");
+        var error = await Assert.ThrowsAsync<InvalidDataException>(async () => await sink.ReadLastNumberAsync(Cancelled));
+        Assert.StartsWith("A line near the end", error.Message, StringComparison.Ordinal);
+    }
+
     private static AuditRecord Record(long number) => new()
     {
         Number = number,

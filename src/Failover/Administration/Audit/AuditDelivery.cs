@@ -87,11 +87,23 @@ internal sealed class AuditDelivery(
             logger.AuditGap(_name, last + 1, records[0].Number - 1);
         }
 
-        // Unknown if the write throws.
-        _last = null;
-        await sink.WriteAsync(records, stoppingToken).ConfigureAwait(false);
+        try
+        {
+            await sink.WriteAsync(records, stoppingToken).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is not AuditSpaceException)
+        {
+            // The write may have been partial. A stopped file keeps its position, so that a gap is still noticed after a rotation.
+            _last = null;
+            throw;
+        }
+
         _last = records[^1].Number;
         _rewoundTo = null;
+        if (_last >= state.Audit.Count && sink is JsonLinesAuditSink file)
+        {
+            file.OnCaughtUp();
+        }
     }
 
     /// <summary>Only the built-in file provides the whole record, whose hash identifies its history.</summary>

@@ -11,8 +11,11 @@ namespace Failover.Administration;
 /// A line truncated by a crash is removed at the next start, and its record is written again. Nothing else is ever removed. An editor may
 /// have added a byte order mark or blank lines, changed the line endings, or dropped the last one.
 /// </remarks>
-internal sealed class JsonLinesAuditSink(string path) : IAuditSink
+internal sealed class JsonLinesAuditSink(string path, AuditSpace? space = null) : IAuditSink
 {
+    /// <summary>How much of the file's end is checked. A crash can damage only the last write, which is usually far smaller.</summary>
+    private const int TailBytes = 256 * 1024;
+
     /// <summary>Flushes the file to the disk. Tests replace it.</summary>
     internal Action<FileStream> Flush { get; init; } = DiskFlush.File;
 
@@ -35,7 +38,35 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         }
 
         RequireUtf8(file);
+        for (long length = TailBytes; ; length *= 2)
+        {
+            var offset = Math.Max(0, file.Length - length);
+            var last = await ReadTailAsync(file, offset, cancellationToken).ConfigureAwait(false);
+            if (last is not null || offset == 0)
+            {
+                return last;
+            }
+        }
+    }
+
+    /// <exception cref="AuditSpaceException">Nothing was written, because the data directory needs the space.</exception>
+    public ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken) =>
+        new(DiskThreads.RunAsync(() => Append(records)));
+
+    /// <summary>Records that the file has received the newest record.</summary>
+    public void OnCaughtUp() => space?.OnCaughtUp(path);
+
+    /// <summary>Checks and repairs the lines after an offset, and returns their last record, or null if they have none.</summary>
+    private async Task<AuditRecord?> ReadTailAsync(FileStream file, long offset, CancellationToken cancellationToken)
+    {
+        file.Position = offset;
         using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        if (offset > 0)
+        {
+            // The offset is usually in the middle of a line.
+            _ = await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false);
+        }
+
         AuditRecord? last = null;
         for (var number = 1L; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
         {
@@ -55,8 +86,10 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
                 var start = isTruncatedEnd ? FindLastLine(file) : file.Length;
                 if (start == file.Length)
                 {
+                    var place = offset == 0 ? $"Line {number}" : "A line near the end";
                     throw new InvalidDataException(
-                        $"Line {number} of the audit file '{path}' is not an audit record. Correct it, or move the file elsewhere. " +
+                        $"{place} of the audit file '{path}' is not an audit record. " +
+                        "Find it with 'failover audit verify --file' and correct it, or move the file elsewhere. " +
                         "A new file will be created with the records that the cluster still retains.",
                         error);
                 }
@@ -69,13 +102,15 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         return last;
     }
 
-    public ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken) =>
-        new(DiskThreads.RunAsync(() => Append(records)));
-
     private void Append(IReadOnlyList<AuditRecord> records)
     {
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         using var file = Open(FileMode.OpenOrCreate);
+        if (file.CanSeek)
+        {
+            space?.Require(path);
+        }
+
         var before = file.CanSeek ? file.Length : 0;
         if (before > 0)
         {

@@ -151,7 +151,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
             throw new ArgumentException($"'{path}': {problem}", nameof(path));
         }
 
-        Services.AddSingleton<IAuditSink>(_ => new JsonLinesAuditSink(path));
+        Services.AddSingleton<IAuditSink>(provider => new JsonLinesAuditSink(path, provider.GetRequiredService<AuditSpace>()));
         AddHostedService<AuditPump>();
         return this;
     }

@@ -106,6 +106,7 @@ internal static class FailoverServices
         services.AddSingleton<IFailoverCluster>(provider => provider.GetRequiredService<FailoverHostedService>());
         services.AddSingleton<IFailoverOperations, FailoverOperations>();
         services.AddSingleton<AlertReceivers>();
+        services.AddSingleton(provider => new AuditSpace(provider.GetRequiredService<ClusterSettings>().DataDirectory));
     }
 
     /// <summary>Registers the services that the member's driver shares with its consumers.</summary>

@@ -63,6 +63,7 @@ public interface IFailoverBuilder
         where TSink : class, IAuditSink;
 
     /// <summary>Appends the audit trail to a local file, one JSON object per line, and flushes it to disk.</summary>
+    /// <remarks>Writing pauses while the data directory needs the remaining space on the file's volume.</remarks>
     /// <param name="path">The path of the file. Its directory is created if necessary.</param>
     /// <exception cref="ArgumentException">The path is empty, or contains quotes or unexpanded variables.</exception>
     IFailoverBuilder AddAuditFile(string path);
