@@ -34,6 +34,17 @@ internal sealed class TestAuthority
     /// <summary>Creates an intermediate CA.</summary>
     public TestAuthority CreateIntermediate(string name) => new(name, this);
 
+    /// <summary>Returns a certificate with this CA's name and key, and a validity in days from now.</summary>
+    public X509Certificate2 Reissue(int fromDay, int untilDay, TestAuthority? issuer = null)
+    {
+        using var key = _root.GetECDsaPrivateKey()!;
+        var request = RequestFor(_root.GetNameInfo(X509NameType.SimpleName, forIssuer: false), key);
+        using var issued = issuer is null
+            ? request.CreateSelfSigned(Now.AddDays(fromDay), Now.AddDays(untilDay))
+            : request.Create(issuer._root, Now.AddDays(fromDay), Now.AddDays(untilDay), RandomNumberGenerator.GetBytes(8));
+        return X509CertificateLoader.LoadCertificate(issued.RawData);
+    }
+
     /// <summary>A certificate for these host names or URIs, with its key.</summary>
     public X509Certificate2 Issue(params string[] names) => Issue(TimeSpan.FromDays(50), names);
 

@@ -24,6 +24,8 @@ internal sealed class CertificateAuthority : IDisposable
         _now = now;
     }
 
+    public DateTimeOffset Expires => _certificate.NotAfter.ToUniversalTime();
+
     /// <summary>Loads the CA from <c>ca.crt</c> and <c>ca.key</c> in the folder, or creates one named after the cluster.</summary>
     /// <exception cref="CliException">One of the two files is missing, or they are invalid.</exception>
     public static CertificateAuthority Open(string folder, string clusterId, DateTimeOffset now, out bool isNew)
@@ -74,6 +76,9 @@ internal sealed class CertificateAuthority : IDisposable
         File.WriteAllText(Path.Combine(folder, $"{member.FileName}.crt"), issued.ExportCertificatePem() + "\n");
     }
 
+    /// <summary>Returns when a certificate for that many days expires. It cannot outlast the CA.</summary>
+    public DateTimeOffset ExpiryAfter(int days) => _now.AddDays(days) < Expires ? _now.AddDays(days) : Expires;
+
     public void Dispose() => _certificate.Dispose();
 
     private static X509Certificate2 CreateSelfSigned(ECDsa key, string clusterId, DateTimeOffset now)
@@ -120,7 +125,7 @@ internal sealed class CertificateAuthority : IDisposable
 
     private X509Certificate2 Sign(CertificateRequest request, int days)
     {
-        var (begin, end) = (_now - ClockSkew, _now.AddDays(days));
+        var begin = _now - ClockSkew;
         if (_certificate.NotAfter <= _now)
         {
             throw CliException.Usage(
@@ -137,7 +142,7 @@ internal sealed class CertificateAuthority : IDisposable
             _certificate.SubjectName,
             signer,
             begin > _certificate.NotBefore ? begin : _certificate.NotBefore,
-            end < _certificate.NotAfter ? end : _certificate.NotAfter,
+            ExpiryAfter(days),
             RandomNumberGenerator.GetBytes(16));
     }
 }

@@ -109,7 +109,7 @@ internal sealed class CertsCommand : CliCommand
                 authority.Issue(member, folder, cluster, call.Get(_days));
             }
 
-            await call.Host.Out.WriteAsync(Explain(members, folder, isNew));
+            await call.Host.Out.WriteAsync(Explain(members, folder, isNew, DescribeExpiry(authority, call.Get(_days))));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -117,7 +117,15 @@ internal sealed class CertsCommand : CliCommand
         }
     }
 
-    private static string Explain(List<CertificateSubject> members, string folder, bool isNew)
+    private static string DescribeExpiry(CertificateAuthority authority, int days)
+    {
+        var end = authority.ExpiryAfter(days);
+        return end < authority.Expires
+            ? $"They expire at {CertificateText.Date(end)}. Run this command again before then to renew them."
+            : $"They expire with the CA at {CertificateText.Date(end)}. Before then, create a new CA in another folder with --out.";
+    }
+
+    private static string Explain(List<CertificateSubject> members, string folder, bool isNew, string expiry)
     {
         var first = members[0].FileName;
         var forNonVoters = members.Contains(CertificateSubject.Joined) ? " Non-voting members use joined.crt and joined.key." : "";
@@ -128,6 +136,7 @@ internal sealed class CertsCommand : CliCommand
             {{(isNew ? "Created a CA (ca.crt, ca.key) and certificates" : "Created certificates")}} for {{string.Join(
                 ", ",
                 members.Select(member => member == CertificateSubject.Joined ? "non-voting members" : member.Name))}} in {{folder}}.
+            {{expiry}}
 
             {{whose}} Then configure:
 

@@ -5,9 +5,6 @@ internal static class StatusView
 {
     private const int MaxMembers = 10;
 
-    /// <summary>The assumed certificate lifetime if the member does not report a start date.</summary>
-    private static readonly TimeSpan AssumedLifetime = TimeSpan.FromDays(300);
-
     /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
     public static void Print(Printer printer, ClusterStatus status, StatusSummary summary, TimeProvider clock, bool showsAll = false)
     {
@@ -65,12 +62,9 @@ internal static class StatusView
 
     private static void WarnOfCertificate(Printer printer, ClusterStatus status, TimeProvider clock)
     {
-        if (status.CertificateExpires is { } end
-            && CertificateLife.CountWarnings(status.CertificateBegins ?? end - AssumedLifetime, end, clock.GetUtcNow()) > 0)
+        if (CertificateText.Warning(status, clock.GetUtcNow()) is { } warning)
         {
-            printer.Line(Piece.Warning(
-                $"The certificate of {status.Member} expires at {end.UtcDateTime:yyyy-MM-dd HH:mm} UTC. " +
-                "Replace its files before then, or the other members will reject it."));
+            printer.Line(Piece.Warning(warning));
         }
     }
 

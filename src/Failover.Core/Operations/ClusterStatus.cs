@@ -83,7 +83,8 @@ public sealed record ClusterStatus
     public DateTimeOffset? CertificateBegins { get; init; }
 
     /// <summary>
-    /// When the responding member's certificate expires, or null if it has no certificate. Other members reject an expired certificate.
+    /// When the responding member's certificate or a CA in its chain expires, whichever is first, or null if it has no certificate.
+    /// Other members reject an expired certificate.
     /// </summary>
     public DateTimeOffset? CertificateExpires { get; init; }
 

@@ -14,6 +14,6 @@ internal static partial class CertificateLog
 
     [LoggerMessage(3052, LogLevel.Warning,
         "The certificate {Subject} expires at {NotAfter:u}, in {Days:0.#} days. After that, other members will reject this member. " +
-        "Replace the files; no restart is needed.")]
+        "Replace the files, including any CA that expires then; no restart is needed.")]
     public static partial void CertificateExpires(this ILogger logger, string subject, DateTime notAfter, double days);
 }

@@ -62,6 +62,31 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         }
     }
 
+    /// <summary>
+    /// Returns when a certificate stops being trusted, or null if it is not trusted now. A chain ends with its earliest expiry. If there
+    /// are several valid chains, as after a CA was renewed with the same key, the one that lasts longest counts.
+    /// </summary>
+    public DateTimeOffset? FindExpiry(X509Certificate2 certificate, X509Certificate2Collection sent)
+    {
+        List<DateTimeOffset> ends = [];
+        foreach (var authority in Certificates)
+        {
+            try
+            {
+                if (PathTo(authority, certificate, sent, use: null) is { } path && path.Select(Describe).All(problem => problem is null))
+                {
+                    ends.Add(path.Min(element => element.Certificate.NotAfter.ToUniversalTime()));
+                }
+            }
+            catch (Exception error) when (error is CryptographicException or ArgumentException)
+            {
+                // FindProblem reports an unreadable certificate if it matters.
+            }
+        }
+
+        return ends.Count == 0 ? null : ends.Max();
+    }
+
     /// <summary>Returns the chain from the certificate to the CA, or null if it does not chain to that CA.</summary>
     private static List<X509ChainElement>? PathTo(
         X509Certificate2 authority, X509Certificate2 certificate, X509Certificate2Collection sent, Oid? use)

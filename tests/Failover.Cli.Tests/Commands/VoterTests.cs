@@ -51,7 +51,7 @@ public sealed class VoterTests
         await using var member = await FakeMember.StartAsync(cluster);
         var tool = new Tool(member);
 
-        // Every voter is up, which is all that this option checks.
+        // Every voter is up, and this option does not check links.
         Assert.Equal(0, await tool.RunAsync("status", "--check-voters"));
 
         Assert.Contains("Members: 3 of 3 voters up, 1 link missing", tool.Out.Text, StringComparison.Ordinal);

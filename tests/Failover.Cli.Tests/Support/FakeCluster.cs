@@ -37,6 +37,8 @@ internal sealed class FakeCluster
 
     public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init; } = [];
 
+    public DateTimeOffset? CertificateExpires { get; init; }
+
     public ClusterStatus Status => new()
     {
         ClusterId = "shop",
@@ -51,6 +53,7 @@ internal sealed class FakeCluster
         KeySourceProblems = KeySourceProblems,
         AuditCount = _audit.Count,
         AuditHead = _audit.Head,
+        CertificateExpires = CertificateExpires,
     };
 
     public IReadOnlyList<PromotionRequest> Requests => Election.Request is { } request ? [request] : [];

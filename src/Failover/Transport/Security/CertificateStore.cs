@@ -13,7 +13,7 @@ internal sealed class CertificateStore : ICertificateValidity
     private readonly Func<Credentials> _load;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private Credentials _accepted; // As loaded; _current may trust additional CAs during a rotation.
+    private volatile Credentials _accepted; // As loaded; _current may trust additional CAs during a rotation.
     private volatile Credentials _current;
     private bool _hadProblem;
     private int _warningsGiven;
@@ -34,10 +34,10 @@ internal sealed class CertificateStore : ICertificateValidity
     public Credentials Current => _current;
 
     /// <inheritdoc />
-    public DateTimeOffset Begins => _current.Certificate.NotBefore.ToUniversalTime();
+    public DateTimeOffset Begins => _accepted.Certificate.NotBefore.ToUniversalTime();
 
     /// <inheritdoc />
-    public DateTimeOffset Expires => _current.Certificate.NotAfter.ToUniversalTime();
+    public DateTimeOffset Expires => _accepted.Expires;
 
     /// <inheritdoc />
     public TimeSpan Remaining => Expires - _timeProvider.GetUtcNow();

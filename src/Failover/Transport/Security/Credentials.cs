@@ -18,6 +18,7 @@ internal sealed class Credentials
         Intermediates = intermediates;
         Authorities = authorities;
         Context = SslStreamCertificateContext.Create(certificate, intermediates, offline: true);
+        Expires = authorities.FindExpiry(certificate, intermediates) ?? certificate.NotAfter.ToUniversalTime();
     }
 
     public X509Certificate2 Certificate { get; }
@@ -25,6 +26,9 @@ internal sealed class Credentials
     public X509Certificate2Collection Intermediates { get; }
 
     public TrustedAuthorities Authorities { get; }
+
+    /// <summary>The earliest expiry in the chain that was valid when the certificates were loaded.</summary>
+    public DateTimeOffset Expires { get; }
 
     /// <summary>The certificate chain that connections present.</summary>
     public SslStreamCertificateContext Context { get; }
@@ -34,8 +38,8 @@ internal sealed class Credentials
         Certificate.Thumbprint == other.Certificate.Thumbprint
         && Intermediates.Select(one => one.Thumbprint).SequenceEqual(other.Intermediates.Select(one => one.Thumbprint));
 
-    /// <summary>Whether both hold the same certificates.</summary>
-    public bool IsSameAs(Credentials other) => HasSameChainAs(other) && Authorities.IsSameAs(other.Authorities);
+    /// <summary>Whether both hold the same certificates and expire together. A renewed CA may have become valid between two loads.</summary>
+    public bool IsSameAs(Credentials other) => HasSameChainAs(other) && Authorities.IsSameAs(other.Authorities) && Expires == other.Expires;
 
     /// <summary>Returns a copy that also trusts the CAs of the other credentials.</summary>
     public Credentials AlsoTrusting(Credentials others) => new(Certificate, Intermediates, Authorities.And(others.Authorities));

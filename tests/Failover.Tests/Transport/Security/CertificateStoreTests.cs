@@ -110,6 +110,44 @@ public sealed class CertificateStoreTests : IDisposable
         Assert.Equal(issuer.Root, Assert.Single(store.Current.Intermediates));
     }
 
+    [Fact]
+    public async Task A_CA_that_expires_first_counts_until_it_is_renewed()
+    {
+        var (certificate, ending) = (_authority.Issue("a"), _authority.Reissue(-60, 1));
+        var current = new Credentials(certificate, [], [ending]);
+        var store = new CertificateStore(() => current, _clock, _log);
+        Assert.Equal(ending.NotAfter.ToUniversalTime(), store.Expires.UtcDateTime);
+        Assert.Single(_log.Of(3052));
+
+        current = new Credentials(certificate, [], [ending, _authority.Root]);
+        await store.RefreshAsync(Accept, Cancellation);
+
+        Assert.Equal(certificate.NotAfter.ToUniversalTime(), store.Expires.UtcDateTime);
+        Assert.Single(_log.Of(3052));
+    }
+
+    [Fact]
+    public void An_intermediate_that_expires_first_counts()
+    {
+        var issuer = _authority.CreateIntermediate("Issuer");
+        var ending = issuer.Reissue(-59, 1, _authority);
+
+        var credentials = new Credentials(issuer.Issue("a"), [ending], [_authority.Root]);
+
+        Assert.Equal(ending.NotAfter.ToUniversalTime(), credentials.Expires.UtcDateTime);
+    }
+
+    [Fact]
+    public void CAs_outside_the_valid_chain_do_not_count()
+    {
+        var (valid, unrelated) = (_authority.Reissue(-60, 20), new TestAuthority().Reissue(-60, 1));
+        var (expired, future) = (_authority.Reissue(-60, -1), _authority.Reissue(30, 60));
+
+        var credentials = new Credentials(_authority.Issue("a"), [], [unrelated, expired, future, valid]);
+
+        Assert.Equal(valid.NotAfter.ToUniversalTime(), credentials.Expires.UtcDateTime);
+    }
+
     private static Task<string?> Accept(Credentials credentials, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
     private static Task<string?> Reject(Credentials credentials, CancellationToken cancellationToken) =>
