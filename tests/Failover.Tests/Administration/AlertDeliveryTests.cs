@@ -82,8 +82,8 @@ public sealed class AlertDeliveryTests : IAlertReceiver, IDisposable
         await RunUntilAsync(() => !_attempts.IsEmpty).SoonAsync();
 
         Assert.Equal(["1"], _attempts);
-        Assert.EndsWith("20000 newer alerts are waiting. The alert was dropped: 0", Assert.Single(_logs.Of(1532)), StringComparison.Ordinal);
-        Assert.Contains("20000 alerts", Assert.Single(_logs.Of(1570)), StringComparison.Ordinal);
+        Assert.Matches("20000 newer alerts are waiting.*: 0$", Assert.Single(_logs.Of(1532)));
+        Assert.Contains("20001 alerts", Assert.Single(_logs.Of(1570)), StringComparison.Ordinal);
     }
 
     Task<AlertProblem?> IAlertReceiver.CheckAsync(CancellationToken cancellationToken) =>

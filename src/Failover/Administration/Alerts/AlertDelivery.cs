@@ -7,7 +7,7 @@ namespace Failover.Administration;
 /// <summary>Delivers alerts to one receiver in order, so that a resolution never arrives before its alert.</summary>
 internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver receiver, TimeProvider time, ILogger logger)
 {
-    /// <summary>Enough for an alert and its resolution in each of 10,000 elections. On overflow, the oldest alerts are dropped.</summary>
+    /// <summary>Enough for an alert and its resolution in each of 10,000 elections. On overflow, the oldest leave the queue.</summary>
     public const int MaxWaiting = 20_000;
 
     /// <summary>The startup check is retried for about 30 s, because the network may not be up yet.</summary>
@@ -22,21 +22,35 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     /// <summary>The maximum Retry-After delay that is honored.</summary>
     private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromHours(1);
 
-    private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateBounded<(Alert Alert, long Since)>(
-        new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.DropOldest },
-        dropped => logger.AlertLost(receiver.Name, $"{MaxWaiting} newer alerts are waiting", dropped.Alert.Text));
+    /// <summary>How long an alert waits outside the queue after its delivery has failed.</summary>
+    private static readonly TimeSpan RepeatDelay = TimeSpan.FromMinutes(3);
+
+    private readonly Channel<Attempt> _waiting = Channel.CreateBounded<Attempt>(MaxWaiting);
+    private readonly UndeliveredAlerts _undelivered = new(time);
 
     /// <summary>The alert whose delivery has begun, and its next attempt.</summary>
-    private Attempt? _next;
+    private volatile Attempt? _next;
 
-    public void Post(Alert alert) => _waiting.Writer.TryWrite((alert, time.GetTimestamp()));
+    public void Post(Alert alert) => Enqueue(new Attempt(alert, time.GetTimestamp()));
+
+    /// <summary>
+    /// Queues one undelivered alert for a single attempt if the receiver is idle, so that repeats never pile up before a new alert. Calls
+    /// must not overlap with <see cref="Post"/>, or a repeat could follow its resolution.
+    /// </summary>
+    public void RepeatUndelivered(bool hasSession)
+    {
+        if (_waiting.Reader.Count == 0 && _next is null && _undelivered.FindDue(hasSession) is { } alert)
+        {
+            Enqueue(new Attempt(alert, time.GetTimestamp()) { IsRepeat = true });
+        }
+    }
 
     /// <summary>Delivers queued alerts until cancelled.</summary>
     public async Task RunAsync(CancellationToken stoppingToken)
     {
         await new SupervisedLoop($"alert {receiver.Kind}", SendNextAsync, time, logger) { WaitForWork = WaitAsync }
             .RunAsync(stoppingToken).ConfigureAwait(false);
-        var undelivered = _waiting.Reader.Count + (_next is null ? 0 : 1);
+        var undelivered = _waiting.Reader.Count + (_next is null ? 0 : 1) + _undelivered.PostponedCount;
         if (undelivered > 0)
         {
             logger.AlertsNotDelivered(receiver.Name, undelivered);
@@ -64,6 +78,24 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
         }
     }
 
+    private void Enqueue(Attempt attempt)
+    {
+        _undelivered.OnQueued(attempt.Alert);
+        while (!_waiting.Writer.TryWrite(attempt))
+        {
+            if (_waiting.Reader.TryRead(out var oldest))
+            {
+                Postpone(oldest.Alert, new AlertProblem($"{MaxWaiting} newer alerts are waiting"));
+            }
+        }
+    }
+
+    private void Postpone(Alert alert, AlertProblem problem)
+    {
+        _undelivered.Postpone(alert, Extend(RepeatDelay, problem.RetryAfter));
+        logger.AlertLost(receiver.Name, problem.Text, alert.Text);
+    }
+
     private ValueTask<bool> WaitAsync(CancellationToken stoppingToken) =>
         _next is null ? _waiting.Reader.WaitToReadAsync(stoppingToken) : DelayAsync(_next.Delay, stoppingToken);
 
@@ -75,22 +107,18 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
 
     private async Task SendNextAsync(CancellationToken stoppingToken)
     {
-        if (_next is null)
-        {
-            var (first, since) = await _waiting.Reader.ReadAsync(stoppingToken).ConfigureAwait(false);
-            _next = new Attempt(first, since, Number: 0, TimeSpan.Zero);
-        }
-
+        _next ??= await _waiting.Reader.ReadAsync(stoppingToken).ConfigureAwait(false);
         var attempt = _next;
         var problem = await receivers.SendAsync(receiver, attempt.Alert, stoppingToken).ConfigureAwait(false);
         _next = null;
         if (problem is null)
         {
+            _undelivered.OnDelivered(attempt.Alert);
             logger.AlertTold(receiver.Name, attempt.Alert.Text);
         }
-        else if (!problem.IsTransient || time.GetElapsedTime(attempt.Since) > Limit)
+        else if (attempt.IsRepeat || !problem.IsTransient || time.GetElapsedTime(attempt.Since) > Limit)
         {
-            logger.AlertLost(receiver.Name, problem.Text, attempt.Alert.Text);
+            Postpone(attempt.Alert, problem);
         }
         else
         {
@@ -99,9 +127,11 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
         }
     }
 
-    private static TimeSpan DelayAfter(int attempt, TimeSpan? retryAfter)
+    private static TimeSpan DelayAfter(int attempt, TimeSpan? retryAfter) =>
+        Extend(RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)], retryAfter);
+
+    private static TimeSpan Extend(TimeSpan scheduled, TimeSpan? retryAfter)
     {
-        var scheduled = RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)];
         if (retryAfter is not { } requested || requested <= scheduled)
         {
             return scheduled;
@@ -110,5 +140,5 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
         return requested < MaxRetryAfter ? requested : MaxRetryAfter;
     }
 
-    private sealed record Attempt(Alert Alert, long Since, int Number, TimeSpan Delay);
+    private sealed record Attempt(Alert Alert, long Since, int Number = 0, TimeSpan Delay = default, bool IsRepeat = false);
 }

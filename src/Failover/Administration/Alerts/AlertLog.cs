@@ -11,7 +11,8 @@ internal static partial class AlertLog
     [LoggerMessage(1531, LogLevel.Warning, "{Receiver} did not accept an alert: {Problem}. Retrying in {Seconds} s.")]
     public static partial void AlertDelayed(this ILogger logger, string receiver, string problem, double seconds);
 
-    [LoggerMessage(1532, LogLevel.Error, "{Receiver} did not accept an alert: {Problem}. The alert was dropped: {Text}")]
+    [LoggerMessage(1532, LogLevel.Error,
+        "{Receiver} did not accept an alert: {Problem}. The alert is sent again only if its problem lasts: {Text}")]
     public static partial void AlertLost(this ILogger logger, string receiver, string problem, string text);
 
     [LoggerMessage(1533, LogLevel.Warning,

@@ -55,6 +55,11 @@ internal sealed class AlertService(
                 }
             }
 
+            foreach (var delivery in deliveries)
+            {
+                delivery.RepeatUndelivered(status.HasSession);
+            }
+
             return Task.CompletedTask;
         }
     }
