@@ -55,6 +55,13 @@ public sealed record ElectionStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ServiceKeepsFailing { get; init; }
 
+    /// <summary>
+    /// Set when three consecutive terms have ended in a service failure or a confirmed crash in quick succession, until a term has lasted.
+    /// The election may have a leader meanwhile. Null otherwise, and while the responding member has no session.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RepeatedFailure? RepeatedFailure { get; init; }
+
     /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset Since { get; init; }
 

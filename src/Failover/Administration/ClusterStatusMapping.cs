@@ -24,11 +24,12 @@ internal static class ClusterStatusMapping
         SessionLease? lease,
         ICertificateValidity? certificates,
         IReadOnlyList<RejectedRegistration> rejections,
-        IReadOnlyList<KeySourceProblem> keySources)
+        IReadOnlyList<KeySourceProblem> keySources,
+        RepeatedFailureReader? failures)
     {
         var leaseRemaining = lease?.Remaining;
         var elections = new LazyList<ElectionStatus>(
-            () => ElectionStatusMapping.Elections(state, keySources, state.VotersOr([.. voters.Members.Keys])));
+            () => ElectionStatusMapping.Elections(state, keySources, state.VotersOr([.. voters.Members.Keys]), failures));
         return new ClusterStatus
         {
             ClusterId = settings.ClusterId,

@@ -56,7 +56,7 @@ internal sealed class FailoverOperations(
         var state = feed.State;
         var voterNames = state.VotersOr([.. voters.Value.Members.Keys]);
         return state.Elections.TryGetValue(name, out var election)
-            ? ElectionStatusMapping.Of(state, election, feed.KeySourceProblems, voterNames) with { Outage = Outage }
+            ? ElectionStatusMapping.Of(state, election, feed.KeySourceProblems, voterNames, FailuresIn(state)) with { Outage = Outage }
             : null;
     }
 
@@ -309,7 +309,12 @@ internal sealed class FailoverOperations(
         lease.Value,
         metrics.Certificates,
         feed.Rejections,
-        feed.KeySourceProblems);
+        feed.KeySourceProblems,
+        FailuresIn(state));
+
+    /// <summary>Null without a session, because this member then cannot know whether a term has lasted.</summary>
+    private RepeatedFailureReader? FailuresIn(ClusterState state) =>
+        lease.Value?.Remaining > TimeSpan.Zero ? new RepeatedFailureReader(state, feed.Clock.Now) : null;
 
     private FieldProblem? FindProblem(OperatorCommand command)
     {

@@ -227,6 +227,10 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private void OnApplied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => _context.Inbox.Post(now =>
     {
         var before = _context.Feed.State;
+        if (state.Audit.Head != before.Audit.Head)
+        {
+            _context.Feed.Clock = new ClusterClock(state.Audit, _context.TimeProvider);
+        }
 
         // Publish the state first, because an application may read it as soon as it is notified.
         _context.Feed.State = state;

@@ -20,6 +20,13 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     } = ClusterState.Initial;
 
+    /// <summary>The clock by which the state's times were recorded. It is set before the state, so read it after the state.</summary>
+    public ClusterClock Clock
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = new(AuditTrail.Empty, TimeProvider.System);
+
     /// <summary>The current coordinator, or null if none is known.</summary>
     public string? Coordinator
     {

@@ -9,14 +9,21 @@ internal static class ElectionStatusMapping
 {
     /// <summary>The status of every election in the state.</summary>
     public static IReadOnlyList<ElectionStatus> Elections(
-        ClusterState state, IReadOnlyList<KeySourceProblem>? keySources = null, IReadOnlyCollection<string>? voters = null) =>
-        [.. state.Elections.Values.Select(election => Of(state, election, keySources ?? [], voters))];
+        ClusterState state,
+        IReadOnlyList<KeySourceProblem>? keySources = null,
+        IReadOnlyCollection<string>? voters = null,
+        RepeatedFailureReader? failures = null) =>
+        [.. state.Elections.Values.Select(election => Of(state, election, keySources ?? [], voters, failures))];
 
     public static IReadOnlyDictionary<string, string> LabelsOf(SessionState? session) =>
         session?.Labels ?? System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
 
     public static ElectionStatus Of(
-        ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources, IReadOnlyCollection<string>? voters = null)
+        ClusterState state,
+        ElectionState election,
+        IReadOnlyList<KeySourceProblem> keySources,
+        IReadOnlyCollection<string>? voters = null,
+        RepeatedFailureReader? failures = null)
     {
         var vacancy = VacancyReport.Of(state, election, keySources);
         var configured = ConfiguredPolicy.Of(state, election);
@@ -29,6 +36,7 @@ internal static class ElectionStatusMapping
             NextStep = vacancy?.NextStep,
             AwaitsKeySource = VacancyReport.AwaitsKeySource(state, election, keySources),
             ServiceKeepsFailing = VacancyReport.HasServiceFailedRepeatedly(election),
+            RepeatedFailure = failures?.Find(election),
             Term = election.Term,
             Leader = election.Leader is { } leader
                 ? new LeaderInfo(leader.Member, leader.Incarnation, state.Find(leader)?.Address, LabelsOf(state.Find(leader)))

@@ -23,7 +23,12 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string KeySourceResolved = "key-source-resolved";
     public const string KeyListEmpty = "key-list-empty";
     public const string KeyListResolved = "key-list-resolved";
+    public const string ServiceFailing = "service-failing";
+    public const string ServiceResolved = "service-resolved";
     public const string Test = "test";
+
+    /// <summary>The maximum length of <see cref="Elections"/>, which keeps the body at about 10 KB.</summary>
+    public const int MaxListed = 100;
 
     /// <summary>The voter that the event is about, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

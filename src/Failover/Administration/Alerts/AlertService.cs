@@ -35,6 +35,7 @@ internal sealed class AlertService(
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);
+        var services = new ServiceAlertWatch();
         var began = time.GetTimestamp();
         var watching = new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }.RunAsync(stoppingToken);
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
@@ -45,6 +46,7 @@ internal sealed class AlertService(
             // The status is read first, so that the state is not older than the session that the status reports.
             var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
             foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
+                .Concat(services.Evaluate(status, state, now, feed.Clock.Now))
                 .Concat(voters.Evaluate(status, state, now))
                 .Concat(registrations.Evaluate(status, state, now))
                 .Concat(keySources.Evaluate(status, state, now)))

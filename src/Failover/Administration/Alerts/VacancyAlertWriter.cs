@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Failover.Configuration;
 using Failover.Elections;
 using Failover.Membership;
@@ -8,13 +7,8 @@ using Failover.Shared;
 namespace Failover.Administration;
 
 /// <summary>Writes the alerts and resolutions of one evaluation of <see cref="VacancyAlertWatch"/>.</summary>
-internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterState state, TimeSpan delay)
+internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState state, TimeSpan delay)
 {
-    /// <summary>The maximum length of <see cref="Alert.Elections"/>, which keeps the body at about 10 KB.</summary>
-    private const int MaxListed = 100;
-
-    private const int MaxNamed = 5;
-
     private const int MaxCauses = 3;
 
     /// <summary>Limits the actor and the reason of a pause, because chat services limit the length of a message.</summary>
@@ -40,7 +34,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         return Create(notice.Id, first.Event, notice.Subject, text) with
         {
             Count = notice.Stages.Count,
-            Elections = [.. notice.Stages.Take(MaxListed).Select(stage => stage.Election.Name)],
+            Elections = [.. notice.Stages.Take(Alert.MaxListed).Select(stage => stage.Election.Name)],
         };
     }
 
@@ -59,7 +53,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         return Create(id, Alert.LeadsAgain, first.Subject, DescribeEndInSet(first.Subject, elections)) with
         {
             Count = elections.Length,
-            Elections = [.. elections.Take(MaxListed)],
+            Elections = [.. elections.Take(Alert.MaxListed)],
             Ends = ends,
         };
     }
@@ -107,7 +101,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
             Alert.RequestEscalated => $"Promotion is still undecided for {count}",
             _ => $"Promotion is awaiting approval for {count}",
         };
-        return $"{problem} ({DescribeCauses(elections)}): {List([.. elections.Select(election => election.Name)])}.";
+        return $"{problem} ({DescribeCauses(elections)}): {AlertText.List([.. elections.Select(election => election.Name)])}.";
     }
 
     private string DescribeCauses(ElectionStatus[] elections)
@@ -162,7 +156,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         var paused = Array.Find(elections, election => election.Pause is not null && (election.Request is null || !hasApprovable));
         if (paused is { Pause: { } pause })
         {
-            return $" {NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}";
+            return $" {AlertText.NameOf(paused.Name)} is {DescribePause(pause)}. To end the pause, run: failover resume {paused.Name}";
         }
 
         return elections.All(election => election.Request is null && election.Candidates.All(candidate => candidate.Session is null))
@@ -197,7 +191,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
     private static string DescribePause(Pause pause)
     {
         var text = VacancyText.Of(pause);
-        return WithoutMarkup(SafeText.Of(text.Length > MaxPauseLength ? $"{text[..MaxPauseLength]}…" : text));
+        return AlertText.WithoutMarkup(SafeText.Of(text.Length > MaxPauseLength ? $"{text[..MaxPauseLength]}…" : text));
     }
 
     private string DescribeEnd(string name) => state.Elections.GetValueOrDefault(name) switch
@@ -209,7 +203,7 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
 
     private string DescribeEndInSet(string name, string[] elections)
     {
-        var outcomes = elections.GroupBy(DescribeOutcome).Select(alike => $" {alike.Key}: {List([.. alike])}.");
+        var outcomes = elections.GroupBy(DescribeOutcome).Select(alike => $" {alike.Key}: {AlertText.List([.. alike])}.");
         var others = _sets.Value.TryGetValue(name, out var set) && set.Led < set.Count
             ? " The vacancies of an earlier notification have ended, but others remain."
             : "";
@@ -222,17 +216,4 @@ internal sealed partial class VacancyAlertWriter(ClusterStatus status, ClusterSt
         { IsVacant: false } => "Led again",
         _ => "Led briefly, and vacant again",
     };
-
-    private static string List(string[] elections) =>
-        string.Join(", ", elections.Take(MaxNamed).Select(NameOf))
-        + (elections.Length > MaxNamed ? $" and {elections.Length - MaxNamed} more" : "");
-
-    private static string NameOf(string election) => WithoutMarkup(ElectionNames.Display(election));
-
-    /// <summary>Shows markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
-    private static string WithoutMarkup(string text) => Markup().Replace(text, match => $"\\u{{{(int)match.Value[0]:x2}}}");
-
-    /// <summary>What a chat service would turn into a mention or a link, or Windows would interpret in a batch file's argument.</summary>
-    [GeneratedRegex(@"[<>%&|^]|\](?=.)|(?<![A-Za-z0-9])@|@(?=everyone|here)", RegexOptions.CultureInvariant)]
-    private static partial Regex Markup();
 }

@@ -1,0 +1,36 @@
+using System.Text.RegularExpressions;
+using Failover.Shared;
+
+namespace Failover.Administration;
+
+/// <summary>Prepares keys, reasons and errors for the text of an alert, so that no receiver interprets them.</summary>
+internal static partial class AlertText
+{
+    private const int MaxNamed = 5;
+
+    /// <summary>Applies after escaping, which can make a text several times longer. Discord rejects more than 2,000 characters.</summary>
+    private const int MaxErrorLength = 500;
+
+    public static string List(string[] elections) =>
+        string.Join(", ", elections.Take(MaxNamed).Select(NameOf))
+        + (elections.Length > MaxNamed ? $" and {elections.Length - MaxNamed} more" : "");
+
+    public static string NameOf(string election) => WithoutMarkup(ElectionNames.Display(election));
+
+    /// <summary>Quotes a service's error. It masks the usual forms of credentials, because an alert leaves the cluster.</summary>
+    public static string QuoteError(string error) =>
+        FailingWorkText.Truncate(WithoutMarkup(SafeText.Of(Credential().Replace(error, "(hidden)"))), MaxErrorLength);
+
+    /// <summary>Shows markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
+    public static string WithoutMarkup(string text) => Markup().Replace(text, match => $"\\u{{{(int)match.Value[0]:x2}}}");
+
+    /// <summary>What a chat service would turn into a mention or a link, or Windows would interpret in a batch file's argument.</summary>
+    [GeneratedRegex(@"[<>%&|^]|\](?=.)|(?<![A-Za-z0-9])@|@(?=everyone|here)", RegexOptions.CultureInvariant)]
+    private static partial Regex Markup();
+
+    /// <summary>A secret value in a connection string or a query, or the user information of a URL.</summary>
+    [GeneratedRegex(
+        """(?<=(?:password|pwd|secret|token|key|sig) ?=) ?(?:"[^"]*"|'[^']*'|[^;])+|(?<=://)[^/\s]+@""",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Credential();
+}
