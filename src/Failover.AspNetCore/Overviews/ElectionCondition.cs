@@ -12,6 +12,9 @@ internal enum ElectionCondition
     /// <summary>It has no leader and no request.</summary>
     Vacant,
 
+    /// <summary>It has a leader, but its work keeps failing.</summary>
+    Failing,
+
     /// <summary>It has a leader, but promotions are paused.</summary>
     Paused,
 

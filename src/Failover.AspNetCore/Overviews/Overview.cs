@@ -29,6 +29,9 @@ internal sealed record Overview
     [Description("Names the voters that are down, or null if none is.")]
     public required string? VoterWarning { get; init; }
 
+    [Description("Describes the first elections, partition sets and groups whose work keeps failing.")]
+    public required IReadOnlyList<string> FailureWarnings { get; init; }
+
     [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]
     public required IReadOnlyList<string> RegistrationWarnings { get; init; }
 
@@ -81,6 +84,7 @@ internal sealed record Overview
             AuditCount = status.AuditCount,
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
+            FailureWarnings = [.. FailingWorkText.Warnings(status)],
             RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
             ApprovalNotices = [.. ApprovalText.Notices(status)],
             PendingPlanCount = status.PendingPlans.Count,

@@ -5,9 +5,9 @@ internal sealed class StatusCommand : CliCommand
     private readonly Option<bool> _check = new("--check")
     {
         Description =
-            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, a key source " +
-            $"fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the " +
-            "cluster. With --name, only those elections are checked.",
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, its service keeps " +
+            $"failing, a key source fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member " +
+            "is connected to the cluster. With --name, only those elections are checked.",
     };
 
     private readonly Option<bool> _checkVoters = new("--check-voters")
@@ -69,7 +69,7 @@ internal sealed class StatusCommand : CliCommand
             };
         }
 
-        // These two are checked first, because they may be the cause of a vacancy.
+        // These three are checked first, because they may be the cause of a vacancy.
         var names = _selector.NamesOf(call);
         if (call.Get(_check) && status.RejectedRegistrations.FirstOrDefault(one => Names(names, one)) is { } rejection)
         {
@@ -79,6 +79,15 @@ internal sealed class StatusCommand : CliCommand
         if (call.Get(_check) && KnownNames.FindKeySourceProblem(names, status, KeySourceProblemKind.Failing) is { } failure)
         {
             throw new CliException(ExitCode.ConditionNotMet, failure);
+        }
+
+        if (call.Get(_check) && summary.FirstFailingByName is { RepeatedFailure: { } repeated } failing)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, FailingWorkText.Describe(ElectionNames.Display(failing.Name), repeated))
+            {
+                Election = failing.Name,
+                Next = [$"See its terms: failover elections {call.Printer.ArgumentsOf(failing.Name)}"],
+            };
         }
 
         if (call.Get(_check) && summary.FirstVacantByName is { } first)

@@ -25,6 +25,7 @@ internal static class ElectionGrid
         [
             (totals.Requests - totals.RequestsWithoutCandidate, "awaiting approval"),
             (totals.RequestsWithoutCandidate, "awaiting a candidate and then approval"),
+            (totals.Failing, "failing"),
             (totals.Paused, "paused"),
             (totals.Handovers, "in a handover"),
         ];

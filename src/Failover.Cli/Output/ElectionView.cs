@@ -3,10 +3,15 @@ namespace Failover.Cli.Output;
 /// <summary>Prints one election.</summary>
 internal static class ElectionView
 {
-    /// <summary>Summarizes any open request, handover, pause or pending policy change.</summary>
+    /// <summary>Summarizes any failing work, open request, handover, pause or pending policy change.</summary>
     public static Piece Note(ElectionStatus election)
     {
         List<string> notes = [];
+        if (election.RepeatedFailure is not null)
+        {
+            notes.Add("keeps failing");
+        }
+
         if (election.Request is { } request)
         {
             var awaited = request.Candidate is null ? "a candidate and then approval" : "approval";
@@ -51,6 +56,11 @@ internal static class ElectionView
         if (Note(election) is { Text.Length: > 0 } note)
         {
             printer.Line("now: ", note);
+        }
+
+        if (election.RepeatedFailure is { Error: { } error })
+        {
+            printer.Line("last error: ", Piece.Warning(error));
         }
 
         foreach (var quarantine in election.Quarantined)

@@ -14,6 +14,9 @@ internal sealed record ElectionTotals(
     /// <summary>Those of <see cref="Requests"/> that cannot be approved yet, because they propose no candidate.</summary>
     public int RequestsWithoutCandidate { get; init; }
 
+    /// <summary>The elections whose work keeps failing, with or without a leader.</summary>
+    public int Failing { get; init; }
+
     public static ElectionTotals Of(IReadOnlyList<ElectionStatus> elections, bool isOutage)
     {
         var longest = elections.Where(election => election.Leader is null).MinBy(VacancyTime.Since);
@@ -26,6 +29,7 @@ internal sealed record ElectionTotals(
             longest?.Name,
             longest is null ? null : VacancyTime.Since(longest))
         {
+            Failing = elections.Count(election => election.RepeatedFailure is not null),
             RequestsWithoutCandidate = isOutage ? 0 : elections.Count(election => election.Request is { Candidate: null }),
         };
     }

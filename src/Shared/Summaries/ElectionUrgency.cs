@@ -12,7 +12,7 @@ internal enum ElectionUrgency
     /// <summary>It has no leader, and a request is open.</summary>
     Requested,
 
-    /// <summary>It has a leader, and a pause, a handover or a policy that differs.</summary>
+    /// <summary>It has a leader, and failing work, a pause, a handover or a policy that differs.</summary>
     Noteworthy,
 
     /// <summary>It has a leader.</summary>

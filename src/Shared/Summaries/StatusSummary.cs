@@ -45,16 +45,21 @@ internal sealed record StatusSummary
     /// <summary>The first of <see cref="VacantByName"/>, or null.</summary>
     public ElectionStatus? FirstVacantByName { get; init; }
 
+    /// <summary>The first election that the selector's names match and whose service keeps failing, or null.</summary>
+    public ElectionStatus? FirstFailingByName { get; init; }
+
     /// <summary>Summarizes the elections that a selector matches. A name that matches nothing is left for the caller to report.</summary>
     public static StatusSummary Of(ClusterStatus status, ElectionSelector selector, bool showsAll, CancellationToken cancellationToken)
     {
         var names = selector with { Member = null, State = null };
         var elections = status.Elections.ThrowingWhenCancelled(cancellationToken);
         ElectionStatus[] vacant = [.. elections.Where(election => election.Leader is null && names.Matches(election))];
+        var failing = elections.Where(election => election.RepeatedFailure?.Cause == VacancyCause.ServiceFailed && names.Matches(election));
         return OfSelected(status, selector.IsEmpty ? null : Select(status, selector, cancellationToken), showsAll) with
         {
             VacantByName = vacant.Length,
             FirstVacantByName = vacant.Select(Trim).FirstOrDefault(),
+            FirstFailingByName = failing.Select(Trim).FirstOrDefault(),
         };
     }
 
@@ -69,7 +74,7 @@ internal sealed record StatusSummary
         return new StatusSummary
         {
             Totals = ElectionTotals.Of(status.Elections, isOutage: false),
-            Warnings = [.. RegistrationWarnings.Of(status), .. ApprovalText.Notices(status)],
+            Warnings = [.. FailingWorkText.Warnings(status), .. RegistrationWarnings.Of(status), .. ApprovalText.Notices(status)],
             Leaderships = status.Elections.Select(one => one.Leader?.Member).OfType<string>().CountBy(name => name).ToDictionary(),
             Candidates = [.. status.Elections.SelectMany(one => one.Candidates).Select(candidate => candidate.Member).Distinct()],
             Selected = selected?.Count,

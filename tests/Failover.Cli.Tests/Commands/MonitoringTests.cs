@@ -53,6 +53,26 @@ public sealed class MonitoringTests
         Assert.Contains("The key source of group tenant", (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("status", VacancyCause.ServiceFailed, 0, "1 of 1 led, 1 failing")]
+    [InlineData("status", VacancyCause.ServiceFailed, 0, "The work of dispatcher keeps failing")]
+    [InlineData("elections dispatcher", VacancyCause.ServiceFailed, 0, "last error: 28P01")]
+    [InlineData("status --check", VacancyCause.ServiceFailed, 5, "on n2 in term 3: 28P01.")]
+    [InlineData("status --check --output json", VacancyCause.ServiceFailed, 5, "on n2 in term 3: 28P01.")]
+    [InlineData("status --check --name dispatcher --state vacant", VacancyCause.ServiceFailed, 5, "28P01")]
+    [InlineData("status --check", VacancyCause.CrashConfirmed, 0, "The process that leads dispatcher keeps crashing")]
+    public async Task Failing_work_is_shown_despite_a_leader_and_only_a_service_failure_fails_the_check(
+        string command, VacancyCause cause, int exitCode, string expected)
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = cluster.Election with { RepeatedFailure = new() { Cause = cause, Member = "n2", Term = 3, Error = "28P01" } };
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(command.Split(' ')));
+        Assert.Contains(expected, (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_connected_member_is_preferred_to_a_partitioned_one()
     {

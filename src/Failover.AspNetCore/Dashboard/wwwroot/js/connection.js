@@ -78,7 +78,7 @@ export class Connection {
     } else if (status) {
       this.#line.className = 'connection good';
       this.#text.textContent = `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`;
-      const warnings = [status.voterWarning, ...status.registrationWarnings ?? [], ...status.approvalNotices ?? []].filter(Boolean);
+      const warnings = [status.voterWarning, ...status.failureWarnings ?? [], ...status.registrationWarnings ?? [], ...status.approvalNotices ?? []].filter(Boolean);
       this.#notice.hidden = warnings.length === 0;
       this.#notice.classList.remove('bad');
       update(this.#notice, warnings.map(warning => h('p', null, h('strong', null, bdi(warning)))));

@@ -19,6 +19,7 @@ export const electionDetails = (election, { outage, members }, times) => [
     outage ? h('p', null, h('span', { class: 'vacant' }, 'No member can lead'), ' without a majority.')
       : election.leader ? h('p', null, h('strong', { class: 'current' }, bdi(election.leader.member)), ` leads in term ${election.term}, since `, time(election.since), '.')
         : null,
+    election.repeatedFailure?.error ? h('p', { class: 'small' }, 'Last error: ', bdi(election.repeatedFailure.error)) : null,
     notes(election).map(note => h('p', { class: 'small' }, note)),
     timeline(election, members, times),
     commandsOf(election, Boolean(outage)),

@@ -16,6 +16,7 @@ const CONDITIONS = {
   Escalated: ['bad', 'Approval overdue'],
   Requested: ['warn', 'Awaiting approval'],
   Vacant: ['bad', 'No leader'],
+  Failing: ['bad', 'Keeps failing'],
   Paused: ['warn', 'Paused'],
   HandingOver: ['calm', 'Handing over'],
   Led: ['good', 'Led'],

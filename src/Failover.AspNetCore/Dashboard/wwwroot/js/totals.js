@@ -12,21 +12,22 @@ export const clusterName = ({ clusterId }) => (clusterId.toLowerCase() === DEFAU
 
 /** The tab's title, which reports the worst problem first. */
 export function titleOf(status) {
-  const { elections, led, requests, longestVacancy, vacantSince } = status.totals;
+  const { elections, led, requests, failing, longestVacancy, vacantSince } = status.totals;
   const others = elections - led > 1 ? ` (and ${figure(elections - led - 1)} more)` : '';
   const problem = status.outage ? 'No majority'
     : longestVacancy ? `${requests > 0 ? `(${requests}) ` : ''}${displayName(longestVacancy)}: no leader for ${lasting(vacantSince)}${others}`
-      : status.voterWarning ? `${count(status.voters.down.length, 'voter')} down` : '';
+      : failing > 0 ? `${count(failing, 'election')} failing`
+        : status.voterWarning ? `${count(status.voters.down.length, 'voter')} down` : '';
   return [problem, 'Failover', clusterName(status)].filter(Boolean).join(' · ');
 }
 
 /** The four tiles. */
 export const totalTiles = status => [electionsTile(status), requestsTile(status), votersTile(status), membersTile(status)];
 
-function electionsTile({ totals: { elections, led, paused }, registrationWarnings }) {
+function electionsTile({ totals: { elections, led, paused, failing }, registrationWarnings }) {
   const vacant = elections - led;
-  const note = vacant > 0 ? `${figure(vacant)} without a leader` : elections > 0 ? 'No vacancies' : 'No elections';
-  const kind = vacant > 0 ? 'bad' : elections > 0 ? 'good' : registrationWarnings?.length > 0 ? 'warn' : 'plain';
+  const note = vacant > 0 ? `${figure(vacant)} without a leader` : failing > 0 ? `${figure(failing)} failing` : elections > 0 ? 'No vacancies' : 'No elections';
+  const kind = vacant > 0 || failing > 0 ? 'bad' : elections > 0 ? 'good' : registrationWarnings?.length > 0 ? 'warn' : 'plain';
   return tile('elections', 'Elections led', kind, ratio(led, elections),
     paused > 0 ? `${note}, ${figure(paused)} paused` : note, meter(led, elections));
 }
