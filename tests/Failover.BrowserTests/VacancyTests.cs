@@ -44,7 +44,9 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await page.Toasts.Locator("button[data-act=approve]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync("Approve a leader for dispatcher");
         await page.SubmitAsync("Approve", "leads in term");
-        await Expect(page.Page).ToHaveTitleAsync(new Regex("^Failover"));
+
+        // Earlier tests may have killed three leaders of the shared cluster.
+        await Expect(page.Page).ToHaveTitleAsync(new Regex("^(1 election failing · )?Failover"));
         view.AssertClean();
     }
 
