@@ -85,7 +85,8 @@ public sealed class PartialApprovalTests
         _scene.Crash("c");
 
         Assert.Empty(Request.Approvals);
-        Assert.Equal([new LapsedApproval("ann", "an approved candidate stopped, restarted or became ineligible")], ApprovalText.VoidedOf(Request));
+        Assert.Equal(
+            [new LapsedApproval("ann", "an approved candidate stopped, restarted or became ineligible")], ApprovalText.VoidedOf(Request));
     }
 
     [Fact]
