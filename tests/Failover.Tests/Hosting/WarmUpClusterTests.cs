@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using Failover.Hosting;
+using Failover.Testing;
 
 namespace Failover.Tests.Hosting;
 
@@ -47,5 +48,18 @@ public sealed class WarmUpClusterTests
                 received.Add(name);
             }
         }
+    }
+
+    /// <summary>An error tracker would report them at every start. The event is process-wide, so the warm-up runs in a child.</summary>
+    [Fact]
+    public async Task The_warm_up_leaves_no_unobserved_task_exception()
+    {
+        var output = new ConcurrentQueue<string>();
+        var program = Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll");
+        await using var child = MemberProcess.Start("warm-up", program, ["warm-up"], output.Enqueue);
+
+        await child.Exited.SoonAsync();
+
+        Assert.True(child.ExitCode == 0, $"Exit code {child.ExitCode}:\n{string.Join('\n', output)}");
     }
 }

@@ -8,6 +8,11 @@ if (args is ["echo"])
     return await EchoHost.RunAsync();
 }
 
+if (args is ["warm-up"])
+{
+    return await WarmUpRun.RunAsync();
+}
+
 if (args is ["worker", .. var rest])
 {
     return await Worker.RunAsync(rest);

@@ -272,7 +272,7 @@ internal sealed class RaftLog : IReplicatedLog
         };
 
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure));
-        Add(node);
+        Add(new NodeDisposal(node));
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
 
         // An idle coordinator does not depend on the pool, so it wakes no pool thread for this.
