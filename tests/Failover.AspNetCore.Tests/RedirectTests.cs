@@ -46,6 +46,51 @@ public sealed class RedirectTests : IAsyncLifetime
         Assert.Equal("no-store", response.Headers.CacheControl?.ToString());
     }
 
+    [Theory]
+    [InlineData("/echo/%2541")]
+    [InlineData("/echo/a%252Fb/a%2Fb/a%2fb")]
+    [InlineData("/echo/%252E%252E/100%25/")]
+    [InlineData("/echo/%C3%A4%3F%23%2B+/%FF")]
+    public async Task The_path_is_redirected_as_it_was_sent(string path)
+    {
+        foreach (var (term, address) in new[] { (7, "http://n2"), (8, "http://n2/base") })
+        {
+            _host.Elections.ElectOther(term, "n2", address);
+
+            using var response = await _host.GetAsync(path);
+
+            Assert.Equal($"{address}{path}?failover-term={term}", response.Headers.NonValidated["Location"].ToString());
+        }
+    }
+
+    [Fact]
+    public async Task A_path_base_that_middleware_adds_is_kept()
+    {
+        await using var host = await OperatorHost.StartBareAsync(routes: app =>
+        {
+            app.Use((context, next) =>
+            {
+                context.Request.PathBase = new PathString("/my shop/%42");
+                return next(context);
+            });
+            app.MapGet("/{item}", (string item) => item).RedirectToLeader("orders");
+        });
+        host.Elections.ElectOther(7, "n2", "http://n2");
+
+        Assert.Equal("http://n2/my%20shop/%2542/%2541?failover-term=7", await LocationAsync(await host.GetAsync("/%2541")));
+    }
+
+    [Fact]
+    public async Task An_address_that_replicas_share_is_reported()
+    {
+        _host.Elections.ElectOther(7, "n2", _host.Client.BaseAddress!.ToString());
+        var location = await LocationAsync(await _host.GetAsync("/echo/a"));
+
+        var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync(location), HttpStatusCode.ServiceUnavailable);
+
+        Assert.Contains("AdvertisedAddress", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Groups_and_posts_are_redirected_before_the_body_is_read()
     {

@@ -79,7 +79,15 @@ internal static class LeaderRedirect
             return RejectAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader");
         }
 
-        if (sentForTerm >= now.Term)
+        if (sentForTerm == now.Term)
+        {
+            return RejectAsync(
+                context,
+                $"the redirect to the leader of '{election}', {leader.Member}, reached a process that does not lead: " +
+                "if this persists, give each member an AdvertisedAddress that reaches only that member");
+        }
+
+        if (sentForTerm > now.Term)
         {
             return RejectAsync(
                 context, $"the leader of '{election}' is changing: this member knows of no newer leader than the one in the redirect");
@@ -95,12 +103,12 @@ internal static class LeaderRedirect
     {
         // A path in the advertised address is the leader's path base. Without one, assume that it has the same path base as this member.
         var request = context.Request;
-        var path = address.AbsolutePath == "/" ? request.PathBase.Add(request.Path) : new PathString(request.Path);
+        var path = address.AbsolutePath == "/" ? request.PathBase.Add(request.Path) : request.Path;
         var query = request.QueryString.Add(TermParameter, term.ToString(CultureInfo.InvariantCulture));
         context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
         context.Response.Headers.CacheControl = "no-store";
         context.Response.Headers.Location =
-            address.GetLeftPart(UriPartial.Path).TrimEnd('/') + path.ToUriComponent() + query.ToUriComponent();
+            address.GetLeftPart(UriPartial.Path).TrimEnd('/') + RedirectPath.Encode(context, path) + query.ToUriComponent();
         return Task.CompletedTask;
     }
 
