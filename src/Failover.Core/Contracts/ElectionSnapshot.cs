@@ -4,7 +4,8 @@ namespace Failover;
 
 /// <summary>An immutable view of an election, as of the log entries that this member has applied. It may already be out of date.</summary>
 /// <remarks>
-/// Check <see cref="Leadership.IsHeld"/> before acting as leader. A snapshot does not prove that a leadership is still held.
+/// Check <see cref="Leadership.IsHeld"/> before acting as leader. A snapshot does not prove that a leadership is still held. A leader
+/// whose lease expires reports the vacancy without waiting for the log, and takes <see cref="Since"/> from its own clock.
 /// </remarks>
 public sealed record ElectionSnapshot
 {

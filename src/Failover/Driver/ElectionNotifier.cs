@@ -70,6 +70,15 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         }
     }
 
+    /// <inheritdoc cref="IElectionObserver.OnLeaseExpired" />
+    public void OnLeaseExpired(long incarnation)
+    {
+        foreach (var (_, observer) in _observers.Values)
+        {
+            observer.OnLeaseExpired(incarnation);
+        }
+    }
+
     /// <summary>Publishes the current state when it is due.</summary>
     public void Tick(TimeSpan now)
     {

@@ -7,7 +7,7 @@ namespace Failover.Driver;
 /// </summary>
 internal interface IElectionObserver
 {
-    /// <summary>The state that was last passed to <see cref="OnChanged"/>.</summary>
+    /// <summary>The state that was last published to the application.</summary>
     ElectionSnapshot Current { get; }
 
     /// <summary>The term, the leader or the vacancy changed. Called for every change, in order.</summary>
@@ -24,6 +24,12 @@ internal interface IElectionObserver
 
     /// <summary>The leadership has ended, even if its services are still running.</summary>
     void OnLeadershipEnded(long term, string reason);
+
+    /// <summary>
+    /// The lease of one of this member's sessions has expired. If that session is still the published leader, this publishes a vacancy,
+    /// because a partitioned member does not receive the log's. Idempotent.
+    /// </summary>
+    void OnLeaseExpired(long incarnation);
 
     /// <summary>This process has moved to another history of the cluster, whose terms may be lower than those seen so far.</summary>
     void OnHistoryEnded();

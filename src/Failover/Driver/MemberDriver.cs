@@ -247,13 +247,15 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _reporter.Complete(state);
     });
 
-    /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>
+    /// <summary>Called by the watchdog at a lease's deadline. The session is still open only if the loop was late.</summary>
     private void OnLeaseExpired(SessionId session) => _context.Inbox.Post(now =>
     {
         if (_context.Session.Id == session)
         {
             _context.Session.Abandon(SessionEndText.LeaseExpired, now);
         }
+
+        _notifier.OnLeaseExpired(session.Incarnation);
     });
 
     /// <summary>Rule 6: without a listener this member would look crashed, so it must not act.</summary>

@@ -76,6 +76,9 @@ internal sealed class SessionLeaseKeeper(
         }
 
         lease.End(reason);
+
+        // Whatever ended the session, the log's vacancies may never arrive. They are waited for only until the lease's deadline.
+        watchdog.Watch(() => lease.ExpiresAt, () => onExpired(session));
         FailoverActivity.Record(
             "session", _since, timeProvider.GetUtcNow(), ("failover.session", session.ToString()), ("failover.reason", reason));
         current.Value = null;

@@ -13,17 +13,36 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
     private readonly HashSet<Channel<ElectionSnapshot>> _channels = [];
     private ElectionSnapshot _current = initial;
     private bool _isCompleted;
+    private bool _expectsVacancy;
 
     /// <summary>The current state.</summary>
     public ElectionSnapshot Current => Volatile.Read(ref _current);
 
     /// <summary>Publishes the next state.</summary>
-    public void Publish(ElectionSnapshot snapshot)
+    /// <returns>False if it only confirms the expected vacancy. It then becomes the current state, but is not streamed.</returns>
+    public bool Publish(ElectionSnapshot snapshot)
     {
         lock (_gate)
         {
+            var isConfirmation = _expectsVacancy && snapshot.IsVacant && snapshot.Term == _current.Term && snapshot.Cause == _current.Cause;
+            _expectsVacancy = false;
             Volatile.Write(ref _current, snapshot);
+            if (isConfirmation)
+            {
+                return false;
+            }
+
             _channels.RemoveWhere(channel => !channel.Writer.TryWrite(snapshot) && channel.Writer.TryComplete(TooSlow(snapshot)));
+            return true;
+        }
+    }
+
+    /// <summary>Sets whether the current state is a vacancy that the log is still expected to record.</summary>
+    public void ExpectVacancy(bool isExpected)
+    {
+        lock (_gate)
+        {
+            _expectsVacancy = isExpected;
         }
     }
 

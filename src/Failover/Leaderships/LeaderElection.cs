@@ -194,8 +194,20 @@ internal sealed class LeaderElection(
                 End(leadership, "the replicated log no longer names this member as leader");
             }
 
-            _watchers.Publish(snapshot);
-            Notify(LeadershipEvent.LeaderChanged(snapshot));
+            if (_watchers.Publish(snapshot))
+            {
+                Notify(LeadershipEvent.LeaderChanged(snapshot));
+            }
+        }
+    }
+
+    /// <inheritdoc />
+    public void OnLeaseExpired(long incarnation)
+    {
+        if (Current.IsSelf && Current.Leader?.Incarnation == incarnation)
+        {
+            OnChanged(Current with { Leader = null, IsSelf = false, Cause = VacancyCause.LeaseExpired, Since = timeProvider.GetUtcNow() });
+            _watchers.ExpectVacancy(true);
         }
     }
 
@@ -275,6 +287,7 @@ internal sealed class LeaderElection(
             End(_leadership, "the cluster was recovered or bootstrapped again");
             Volatile.Write(ref _leadership, null);
             _releasedTerm = 0;
+            _watchers.ExpectVacancy(false);
         }
     }
 
