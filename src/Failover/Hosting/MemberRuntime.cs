@@ -178,7 +178,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
 
     private NonVoterLog CreateNonVoterLog(IReplicatedStateMachine machine, ClusterState? state) => new(
         _voters,
-        new VoterConnector(_voters, _network, _port.ConnectStateAsync, _settings.Timing.Lease, _timeProvider),
+        CreateVoterConnector(_context.Settings.MaxThreadPoolDelay),
         machine,
         Driver,
         _port.Options.History,
@@ -189,6 +189,12 @@ internal sealed class MemberRuntime : IAsyncDisposable
     {
         CanVote = _settings.CanVote,
         MaxSilence = () => _lease.Value is { IsValid: true } ? _context.Settings.MaxThreadPoolDelay : _settings.Timing.Lease,
+    };
+
+    private VoterConnector CreateVoterConnector(TimeSpan maxPoolDelay) => new(
+        _voters, _network, (address, token) => _port.ConnectStateAsync(address, maxPoolDelay, token), _settings.Timing.Lease, _timeProvider)
+    {
+        MaxPoolDelay = maxPoolDelay,
     };
 
     private VoterParts CreateVoterParts(EpochRegistry epochs, ClusterStateMachine machine, RecentEntries recent)

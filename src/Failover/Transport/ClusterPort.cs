@@ -149,7 +149,12 @@ internal sealed class ClusterPort : IClusterPort
     /// <summary>Opens a state replication channel to whichever voter listens at an address.</summary>
     /// <exception cref="IOException">No voter is reachable there, or it rejected the connection.</exception>
     public Task<IFrameChannel> ConnectStateAsync(EndPoint address, CancellationToken cancellationToken) =>
-        ConnectAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, cancellationToken);
+        ConnectStateAsync(address, maxPoolDelay: TimeSpan.Zero, cancellationToken);
+
+    /// <summary>Opens a state channel, and extends the handshake's timeout by the thread pool's delay, up to a maximum.</summary>
+    /// <exception cref="IOException">No voter is reachable there, or it rejected the connection.</exception>
+    public Task<IFrameChannel> ConnectStateAsync(EndPoint address, TimeSpan maxPoolDelay, CancellationToken cancellationToken) =>
+        ConnectAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, maxPoolDelay, cancellationToken);
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) =>
         ProbeAsync(member, endPoint: null, cancellationToken);
@@ -214,14 +219,14 @@ internal sealed class ClusterPort : IClusterPort
 
     private Task<IFrameChannel> ConnectAsync(StreamKind kind, string member, Action? connected, CancellationToken cancellationToken) =>
         _options.Members.TryGetValue(member, out var address)
-            ? ConnectAsync(kind, member, address, connected, cancellationToken)
+            ? ConnectAsync(kind, member, address, connected, maxPoolDelay: TimeSpan.Zero, cancellationToken)
             : throw new IOException($"There is no member named '{member}'.");
 
     private async Task<IFrameChannel> ConnectAsync(
-        StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
+        StreamKind kind, string member, EndPoint address, Action? connected, TimeSpan maxPoolDelay, CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var timeout = new PoolAwareTimeout(ended, _options.HandshakeTimeout, maxPoolDelay, _timeProvider);
         var peer = member == HandshakeRequest.AnyMember
             ? $"The member at {EndPointText.Format(address)}"
             : $"Member '{member}' at {address}";

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
 using Failover.Testing;
+using Failover.Transport;
 
 namespace Failover.IntegrationTests.Processes;
 
@@ -50,6 +51,7 @@ internal sealed class StarvingCluster : IAsyncDisposable
         Starving,
         Recovering,
         NotStarved,
+        NoProgress,
     }
 
     public int VoterCount { get; init; } = 3;
@@ -149,11 +151,12 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
     public bool IsStarving(string process) => _pools.GetValueOrDefault(process) == PoolState.Starving;
 
-    /// <summary>Waits for the end of every starvation, and checks that no work item ran during it.</summary>
+    /// <summary>Waits for the end of every starvation, and checks that each pool was as starved or as slow as requested.</summary>
     public async Task UntilStarvationEndsAsync()
     {
         await UntilAsync(() => !Running.Any(IsStarving));
         Assert.DoesNotContain(PoolState.NotStarved, _pools.Values);
+        Assert.DoesNotContain(PoolState.NoProgress, _pools.Values);
     }
 
     public async Task KillAsync(string process)
@@ -164,7 +167,11 @@ internal sealed class StarvingCluster : IAsyncDisposable
 
     /// <summary>Resets the connection of a member to the coordinator. Requires a <see cref="RoundTrip"/>.</summary>
     public void ResetSessionOf(string member) =>
-        Assert.True(_proxies[Coordinator].ResetSessionOf(member), $"{member} has no session connection.\n{Describe()}");
+        Assert.True(_proxies[Coordinator].Reset(member, StreamKind.Session), $"{member} has no session connection.\n{Describe()}");
+
+    /// <summary>Resets the connection on which a non-voting member receives the state. Requires a <see cref="RoundTrip"/>.</summary>
+    public void ResetStateConnectionOf(string member) =>
+        Assert.True(_proxies.Values.Any(proxy => proxy.Reset(member, StreamKind.State)), $"{member} follows no voter.\n{Describe()}");
 
     public Task UntilAsync(Func<bool> condition) => Eventually.TrueAsync(condition, Describe);
 
@@ -281,6 +288,9 @@ internal sealed class StarvingCluster : IAsyncDisposable
                 break;
             case ["recovering"]:
                 _pools[process] = PoolState.Recovering;
+                break;
+            case ["no-progress"]:
+                _pools[process] = PoolState.NoProgress;
                 break;
             case ["not-starved"]:
                 _pools[process] = PoolState.NotStarved;

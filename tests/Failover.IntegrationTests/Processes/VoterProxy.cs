@@ -8,7 +8,7 @@ using Failover.Transport;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>A proxy in front of a voter's loopback port, which adds a round-trip time and can reset a member's session.</summary>
+/// <summary>A proxy in front of a voter's loopback port, which adds a round-trip time and can reset a member's connection.</summary>
 internal sealed class VoterProxy : IAsyncDisposable
 {
     private readonly int _target;
@@ -16,8 +16,8 @@ internal sealed class VoterProxy : IAsyncDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _ending = new();
 
-    /// <summary>The open session connections, with the member that opened each.</summary>
-    private readonly ConcurrentDictionary<Socket, string> _sessions = [];
+    /// <summary>The open connections, with the handshake of each.</summary>
+    private readonly ConcurrentDictionary<Socket, HandshakeRequest> _connections = [];
 
     private readonly Task _accepting;
 
@@ -32,10 +32,11 @@ internal sealed class VoterProxy : IAsyncDisposable
     /// <summary>The port that members use instead of the target.</summary>
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
 
-    /// <summary>Resets the member's session connection, and returns whether it had one. New connections are still forwarded.</summary>
-    public bool ResetSessionOf(string member)
+    /// <summary>Resets the member's connections of a kind, and returns whether it had any. New ones are still forwarded.</summary>
+    public bool Reset(string member, StreamKind kind)
     {
-        Socket[] sockets = [.. _sessions.Where(session => session.Value == member).Select(session => session.Key)];
+        Socket[] sockets =
+            [.. _connections.Where(open => open.Value.Sender.Member == member && open.Value.Kind == kind).Select(open => open.Key)];
         Array.ForEach(sockets, socket => socket.Close(timeout: 0));
         return sockets.Length > 0;
     }
@@ -80,7 +81,7 @@ internal sealed class VoterProxy : IAsyncDisposable
             // The target has no listener, or the test has ended.
         }
 
-        _sessions.TryRemove(client, out _);
+        _connections.TryRemove(client, out _);
     }
 
     private async Task PumpAsync(Socket from, Socket to, bool isFromClient)
@@ -137,11 +138,7 @@ internal sealed class VoterProxy : IAsyncDisposable
     private async Task RecordHandshakeAsync(Socket client, byte[] bytes)
     {
         var input = PipeReader.Create(new ReadOnlySequence<byte>(bytes));
-        var request = await HandshakeReader.ReadRequestAsync(input, ProtocolVersions.Current, _ending.Token);
-        if (request.Kind == StreamKind.Session)
-        {
-            _sessions[client] = request.Sender.Member;
-        }
+        _connections[client] = await HandshakeReader.ReadRequestAsync(input, ProtocolVersions.Current, _ending.Token);
     }
 
     private sealed record Chunk(byte[] Bytes, long ReceivedAt);

@@ -21,6 +21,7 @@ internal sealed class StarvingHost(PoolFlood flood)
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ConcurrentDictionary<Leadership, Observation> _leaderships = [];
+    private readonly PoolBacklog _backlog = new();
 
     public static async Task<int> RunAsync(string[] args)
     {
@@ -72,6 +73,9 @@ internal sealed class StarvingHost(PoolFlood flood)
                 case ["starve", var milliseconds]:
                     PoolStarver.Starve(TimeSpan.FromMilliseconds(int.Parse(milliseconds, CultureInfo.InvariantCulture)));
                     break;
+                case ["backlog", var milliseconds]:
+                    _backlog.Begin(TimeSpan.FromMilliseconds(int.Parse(milliseconds, CultureInfo.InvariantCulture)));
+                    break;
                 case ["flood"]:
                     flood.Begin();
                     break;
@@ -80,6 +84,7 @@ internal sealed class StarvingHost(PoolFlood flood)
                     break;
                 case ["end-flood"]:
                     flood.End();
+                    _backlog.End();
                     break;
                 case ["hand-over", .. var target]:
                     _ = ExecuteAsync(operations, new OperatorCommand.HandOverLeadership(Shared, target.FirstOrDefault(), NoteOf("alice")));
@@ -93,6 +98,7 @@ internal sealed class StarvingHost(PoolFlood flood)
         }
 
         flood.End();
+        _backlog.End();
     }
 
     private IHost Build(string[] args, string member)

@@ -9,8 +9,10 @@ namespace Failover.Membership;
 internal sealed class VoterConnection : IAsyncDisposable
 {
     private readonly TimeSpan _timeout;
-    private readonly CancellationTokenSource _closing;
+    private readonly TimeProvider _timeProvider;
+    private readonly CancellationTokenSource _closing = new();
     private readonly IAsyncEnumerator<ReadOnlyMemory<byte>> _frames;
+    private PoolAwareTimeout? _silence;
 
     /// <param name="channel">The open channel, which this object owns from now on.</param>
     /// <param name="timeout">How long the voter may be silent during a request.</param>
@@ -19,7 +21,7 @@ internal sealed class VoterConnection : IAsyncDisposable
     {
         Channel = channel;
         _timeout = timeout;
-        _closing = new CancellationTokenSource(Timeout.InfiniteTimeSpan, timeProvider);
+        _timeProvider = timeProvider;
         _frames = channel.ReadAllAsync(_closing.Token).GetAsyncEnumerator(CancellationToken.None);
     }
 
@@ -34,6 +36,9 @@ internal sealed class VoterConnection : IAsyncDisposable
     /// </summary>
     public required bool IsFreshJoinAddress { get; init; }
 
+    /// <summary>The limit for extending the timeout by the thread pool's delay.</summary>
+    public TimeSpan MaxPoolDelay { get; init; }
+
     /// <summary>The latest response.</summary>
     public StateUpdate Response { get; private set; } = new();
 
@@ -46,18 +51,24 @@ internal sealed class VoterConnection : IAsyncDisposable
     public async Task RequestAsync(StateQuery query, CancellationToken cancellationToken)
     {
         await using var registration = cancellationToken.Register(_closing.Cancel).ConfigureAwait(false);
-        var response = await StateFrames.RequestAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout))
-            .ConfigureAwait(false);
-        _closing.CancelAfter(Timeout.InfiniteTimeSpan);
+        var response = await StateFrames.RequestAsync(Channel, _frames, CoreCodec.Encode(query), RestartTimeout).ConfigureAwait(false);
+        _silence?.Dispose();
         Response = CoreCodec.DecodeUpdate(response.Span);
     }
 
     public async ValueTask DisposeAsync()
     {
         await _frames.DisposeAsync().ConfigureAwait(false);
+        _silence?.Dispose();
         _closing.Dispose();
 
         // Not awaited: a dead peer never drains the channel.
         _ = Channel.DisposeAsync().AsTask();
+    }
+
+    private void RestartTimeout()
+    {
+        _silence?.Dispose();
+        _silence = new PoolAwareTimeout(_closing, _timeout, MaxPoolDelay, _timeProvider);
     }
 }

@@ -24,6 +24,9 @@ internal sealed class VoterConnector(
     private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Lookup, long StartedAt)> _lookups = new();
     private EndPoint? _previous;
 
+    /// <summary>The limit for extending the timeouts of a connection and its requests by the thread pool's delay.</summary>
+    public TimeSpan MaxPoolDelay { get; init; }
+
     /// <summary>What each address did in the last search, if that found no member; otherwise null.</summary>
     public string? Problem { get; private set; }
 
@@ -143,6 +146,7 @@ internal sealed class VoterConnector(
             {
                 Address = address,
                 IsFreshJoinAddress = isFresh,
+                MaxPoolDelay = MaxPoolDelay,
             };
             await PollAsync(search, connection, cancellationToken).ConfigureAwait(false);
             if (target is ResolvedEndPoint resolved)
@@ -171,8 +175,8 @@ internal sealed class VoterConnector(
 
     private async Task<IFrameChannel> OpenAsync(EndPoint target, CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(AttemptTimeout, timeProvider);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var timeout = new PoolAwareTimeout(ended, AttemptTimeout, MaxPoolDelay, timeProvider);
         return await connect(target, ended.Token).ConfigureAwait(false);
     }
 

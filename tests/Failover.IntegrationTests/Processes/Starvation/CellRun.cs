@@ -121,7 +121,7 @@ internal sealed class CellRun(StarvationCell cell) : IAsyncDisposable
         };
         foreach (var process in _starved)
         {
-            await _cluster.SendAsync(process, "flood");
+            await _cluster.SendAsync(process, cell.PoolDelay is { } delay ? $"backlog {(int)delay.TotalMilliseconds}" : "flood");
             await WaitAsync(cell.Stagger);
         }
 
@@ -157,6 +157,9 @@ internal sealed class CellRun(StarvationCell cell) : IAsyncDisposable
                 break;
             case Disturbance.LeaderConnectionReset:
                 _cluster.ResetSessionOf(leader);
+                break;
+            case Disturbance.StateConnectionReset:
+                _cluster.ResetStateConnectionOf(leader);
                 break;
             case Disturbance.SecondApproval:
                 await _cluster.SendAsync(Operator, "approve bob");

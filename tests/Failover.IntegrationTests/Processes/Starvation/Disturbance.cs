@@ -15,6 +15,9 @@ internal enum Disturbance
     /// <summary>The leader's connection to the coordinator is reset.</summary>
     LeaderConnectionReset,
 
+    /// <summary>The connection on which a non-voting leader receives the state is reset.</summary>
+    StateConnectionReset,
+
     /// <summary>The request that the leader's crash opened before the starvation gets the second of two approvals.</summary>
     SecondApproval,
 }

@@ -13,6 +13,9 @@ internal sealed record StarvationCell(string Name, StarvedRole Starved, Disturba
     /// <summary>The time between the starvation of one member and the next.</summary>
     public TimeSpan Stagger { get; init; }
 
+    /// <summary>How long each work item waits in a pool that is slow but makes progress, or null for a pool that makes none.</summary>
+    public TimeSpan? PoolDelay { get; init; }
+
     public TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(4);
 
     public string[] Settings { get; init; } = [];

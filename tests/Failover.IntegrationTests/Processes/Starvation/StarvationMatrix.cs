@@ -6,6 +6,12 @@ internal static class StarvationMatrix
     /// <summary>Outlasts a Raft election on a machine that is busy with the start of the next cell.</summary>
     private static readonly TimeSpan LongLease = TimeSpan.FromSeconds(8);
 
+    /// <summary>Exceeds the timeout of a non-voting member's poll, which is half a lease.</summary>
+    private static readonly TimeSpan SlowPool = TimeSpan.FromSeconds(2.2);
+
+    /// <summary>Lets a member that gets no state forget its coordinator before the cell ends.</summary>
+    private static readonly string[] ShortMaxDelay = ["--Failover:MaxThreadPoolDelay=00:00:06"];
+
     public static IReadOnlyList<StarvationCell> Cells { get; } =
     [
         new("standby, crash", StarvedRole.Standby, Disturbance.LeaderCrashes, StarvationCost.Standby) { IsDefault = true },
@@ -22,6 +28,28 @@ internal static class StarvationMatrix
             Leader = LeaderRole.Follower,
             Settings = ["--Failover:MaxThreadPoolDelay=00:00:04"],
         },
+
+        new("slow leader, nothing", StarvedRole.Leader, Disturbance.Nothing, StarvationCost.NoChange)
+        {
+            PoolDelay = SlowPool,
+            Settings = ShortMaxDelay,
+            IsDefault = true,
+        },
+
+        // A voter closes a connection whose handshake takes 2 s, so this pool must be faster than that.
+        new("slow leader, state reset", StarvedRole.Leader, Disturbance.StateConnectionReset, StarvationCost.NoChange)
+        {
+            PoolDelay = SlowPool / 2,
+            RoundTrip = TimeSpan.FromMilliseconds(16),
+            Settings = ShortMaxDelay,
+        },
+        new("slow voting leader, nothing", StarvedRole.Leader, Disturbance.Nothing, StarvationCost.NoChange)
+        {
+            Leader = LeaderRole.Follower,
+            PoolDelay = SlowPool,
+            Settings = ShortMaxDelay,
+        },
+        new("slow coordinator, nothing", StarvedRole.Coordinator, Disturbance.Nothing, StarvationCost.NoChange) { PoolDelay = SlowPool },
 
         new("coordinator, nothing", StarvedRole.Coordinator, Disturbance.Nothing, StarvationCost.NoChange),
         new("coordinator, crash", StarvedRole.Coordinator, Disturbance.LeaderCrashes, StarvationCost.Coordinator)
