@@ -21,7 +21,9 @@ public sealed class WatchContractTests
         await Eventually.TrueAsync(() => real.Current.Term == 1);
         var fake = new FakeElection(Election, "app");
         fake.ElectOther("n1");
-        await using var realChanges = real.WatchAsync(Token).GetAsyncEnumerator(Token);
+
+        // The stream ends with the cluster. Disposing of it during a read would throw, and hide the timeout of a missing snapshot.
+        var realChanges = real.WatchAsync(Token).GetAsyncEnumerator(Token);
         await using var fakeChanges = fake.WatchAsync(Token).GetAsyncEnumerator(Token);
         await CompareAsync();
 
