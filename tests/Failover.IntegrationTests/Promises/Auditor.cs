@@ -55,7 +55,7 @@ internal sealed class Auditor(
         CheckHistory();
         await ExpectAsync(
             "every notification is resolved once its problem has ended",
-            async () => await RestoreOnceAsync() ?? AlarmChecker.FindUnresolved(console.Notifications, IsSenderRunning).FirstOrDefault());
+            async () => await RestoreOnceAsync() ?? AlarmChecker.FindUnresolved(console.Notifications, IsResolutionDue).FirstOrDefault());
         CheckHistory();
     }
 
@@ -136,6 +136,22 @@ internal sealed class Auditor(
     }
 
     private bool IsHeldByAnyMember(string election) => cluster.Running.Any(member => member.LeadershipOf(election) is { IsHeld: true });
+
+    /// <summary>
+    /// Failing work is resolved at once by a removal, but otherwise only after a term has lasted for minutes, which
+    /// <see cref="FailingWork.FailingWorkPromiseTests"/> checks in virtual time.
+    /// </summary>
+    private bool IsResolutionDue(Notification notification)
+    {
+        if (notification.Event != "service-failing")
+        {
+            return IsSenderRunning(notification);
+        }
+
+        var existing = application.Status?.Elections.Select(election => election.Name) ?? [];
+        var mayStillFail = observer.ReadLedger().FailingWork.Select(problem => problem.Subject).Intersect(existing);
+        return IsSenderRunning(notification) && mayStillFail.All(name => Workload.Of(name) != Workload.Of(notification.Subjects[0]));
+    }
 
     private bool IsSenderRunning(Notification notification) => application.Replicas.Any(
         replica => replica.IsAlive && replica.Member.Name == notification.Member && replica.CreatedAt <= notification.At);

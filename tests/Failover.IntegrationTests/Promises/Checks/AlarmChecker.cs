@@ -40,12 +40,12 @@ internal static class AlarmChecker
     }
 
     /// <summary>Call it after all problems have ended. The manual exempts a notification whose sender has stopped.</summary>
-    public static IEnumerable<string> FindUnresolved(IReadOnlyList<Notification> notifications, Func<Notification, bool> isSenderRunning)
+    public static IEnumerable<string> FindUnresolved(IReadOnlyList<Notification> notifications, Func<Notification, bool> isResolutionDue)
     {
         Dictionary<string, Notification> open = [];
         foreach (var notification in notifications)
         {
-            if (notification.Ends.Count == 0 && isSenderRunning(notification))
+            if (notification.Ends.Count == 0 && isResolutionDue(notification))
             {
                 open[notification.Id] = notification;
             }

@@ -9,6 +9,7 @@ internal sealed class AuditLedger
     private readonly List<RecordedPromotion> _promotions = [];
     private readonly List<string> _wrongRetirements = [];
     private readonly List<Problem> _endedProblems = [];
+    private readonly List<AuditRecord> _failures = [];
 
     /// <summary>The command that drained each member, or null if it has been undrained.</summary>
     private readonly Dictionary<string, Signature?> _drains = [];
@@ -38,6 +39,13 @@ internal sealed class AuditLedger
 
     /// <summary>The vacancies and requests. The time before an election's first leader has no record.</summary>
     public IEnumerable<Problem> Problems => _endedProblems.Concat(_elections.Values.SelectMany(facts => facts.Since).SelectMany(ProblemOf));
+
+    /// <summary>
+    /// The elections whose terms have ended in three failures. No end is recorded, because a scenario is hardly longer than an incident.
+    /// </summary>
+    public IEnumerable<Problem> FailingWork => _failures.GroupBy(record => record.Election)
+        .SelectMany(failures => failures.Skip(2).Take(1))
+        .Select(third => new Problem("service-failing", third.Election!, third.At));
 
     public ElectionFacts FactsOf(string election) => _elections.GetValueOrDefault(election) ?? new ElectionFacts();
 
@@ -92,6 +100,11 @@ internal sealed class AuditLedger
             // A vacancy that ends in the entry in which it began was never visible.
             var visible = facts.Since.Where(earlier => earlier.Index < record.Index);
             _endedProblems.AddRange(visible.SelectMany(ProblemOf).Select(problem => problem with { Ended = record.At }));
+        }
+
+        if (record is { Verb: "vacated", Cause: VacancyCause.ServiceFailed or VacancyCause.CrashConfirmed })
+        {
+            _failures.Add(record);
         }
 
         switch (record.Verb)

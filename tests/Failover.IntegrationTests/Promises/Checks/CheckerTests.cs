@@ -73,6 +73,19 @@ public sealed class CheckerTests
     }
 
     [Fact]
+    public void Only_three_failures_justify_a_notification_about_failing_work()
+    {
+        var trail = new AuditTrailBuilder(Report.Elections[0]);
+        Notification[] failing = [Report with { Event = "service-failing" }];
+        trail.Promote("n1").Vacate(VacancyCause.ServiceFailed).Promote("n1").Vacate(VacancyCause.CrashConfirmed);
+        trail.Promote("n1").Vacate(VacancyCause.Goodbye);
+        Assert.Single(AlarmChecker.FindFalseAlarms(failing, trail.Ledger.FailingWork, TimeSpan.Zero));
+
+        trail.Promote("n1").Vacate(VacancyCause.ServiceFailed);
+        Assert.Empty(AlarmChecker.FindFalseAlarms(failing, trail.Ledger.FailingWork, TimeSpan.Zero));
+    }
+
+    [Fact]
     public void A_notification_is_resolved_after_its_problem_unless_its_sender_has_stopped()
     {
         Assert.Empty(AlarmChecker.FindUnresolved([Report, Resolution], _ => true));

@@ -1,0 +1,10 @@
+using Failover.IntegrationTests.Promises.Checks;
+
+namespace Failover.IntegrationTests.Promises.FailingWork;
+
+/// <summary>An application whose service fails on a broken replica after it has run for the given time.</summary>
+internal sealed record WorkCase(WorkloadKind Kind, int Replicas, int SecondsToFailure)
+{
+    /// <summary>The time in which every replica can fail once.</summary>
+    public int SecondsPerRound => Replicas * (SecondsToFailure + 2);
+}
