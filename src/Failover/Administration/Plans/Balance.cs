@@ -74,8 +74,11 @@ internal sealed class Balance(IPlanOperations operations, ClusterFeed feed, Plan
         return plan with { Moves = tried, Remaining = plan.Moves.Count - tried.Length };
     }
 
-    private async Task<BalanceReport> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken) =>
-        (await new PlanBuilder(operations, scope, time).BuildAsync(state, first, cancellationToken).ConfigureAwait(false)).ToReport();
+    private async Task<BalanceReport> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken)
+    {
+        var builder = new PlanBuilder(operations, scope, time) { Limits = new BalanceLimits(state, feed.Clock.Now) };
+        return (await builder.BuildAsync(state, first, cancellationToken).ConfigureAwait(false)).ToReport();
+    }
 
     private async Task<BalanceMove> HandOverAsync(BalanceMove move, CancellationToken cancellationToken)
     {

@@ -8,6 +8,9 @@ namespace Failover.Administration;
 /// <summary>Decides which elections a drain or a balance moves, and what the approval of each move depends on.</summary>
 internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scope, TimeProvider time)
 {
+    /// <inheritdoc cref="MovePlanner.Limits"/>
+    public BalanceLimits? Limits { get; init; }
+
     /// <summary>Plans the command on the current state, including the moves that an interrupted attempt has begun.</summary>
     /// <param name="state">The current state.</param>
     /// <param name="first">How many moves the caller will use.</param>
@@ -73,15 +76,15 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
         var rewoundNames = rewound.Select(election => election.Name).ToHashSet();
         var planner = new MovePlanner(names => ExplainAsync(names, rewoundNames, cancellationToken), scope.Drained, time)
         {
-            Limits = scope.Approves ? null : new BalanceLimits(state, time.GetUtcNow()),
+            Limits = Limits,
         };
         var moves = await planner
             .PlanAsync(movable, isDrain ? guarded : begun, name => !isDrain && scope.Includes(name), first, cancellationToken)
             .ConfigureAwait(false);
         PlannedGroup[] groups = scope.Approves ? [.. FindGroups(state, guarded)] : [];
         var digests = groups.ToDictionary(group => (group.Group, group.Policy), PlanDigest.OfGroup);
-        BalanceExclusion[] leftOut = isDrain ? [] : [.. FindExclusions(movable), .. planner.Limits?.Exclusions ?? []];
-        return new MovePlan([.. moves.Select(Describe)], groups, leftOut) { SkippedMembers = [.. planner.Limits?.SkippedMembers ?? []] };
+        BalanceExclusion[] leftOut = isDrain ? [] : [.. FindExclusions(movable), .. Limits?.Exclusions ?? []];
+        return new MovePlan([.. moves.Select(Describe)], groups, leftOut) { SkippedMembers = [.. Limits?.SkippedMembers ?? []] };
 
         PlannedMove Describe(BalanceMove move)
         {
