@@ -9,10 +9,18 @@ namespace Failover.Following;
 /// </summary>
 internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
 {
+    /// <summary>
+    /// The buffer grows by its base size for this many elections. A deployment writes entries for every election, and a follower that
+    /// misses them while it loads a snapshot would need another snapshot.
+    /// </summary>
+    private const int ElectionsPerBaseSize = 500;
+
+    /// <summary>The buffer grows only for large entries, because every query scans it.</summary>
+    private const int MaxEntriesWhenGrown = 4_096;
+
     private readonly Lock _lock = new();
     private readonly Queue<CommittedEntry> _entries = new();
     private ClusterState _state = ClusterState.Initial;
-    private ReadOnlyMemory<byte>? _snapshot;
     private long _before;
     private long _raftTerm;
     private long _bytes;
@@ -24,14 +32,15 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
         {
             _entries.Enqueue(entry);
             _bytes += entry.Entry.Length;
-            while (_bytes > maxBytes)
+            var grownBytes = (long)maxBytes * (state.Elections.Count / ElectionsPerBaseSize);
+            while (_bytes > maxBytes && (_bytes > grownBytes || _entries.Count > MaxEntriesWhenGrown))
             {
                 var oldest = _entries.Dequeue();
                 _before = oldest.Index;
                 _bytes -= oldest.Entry.Length;
             }
 
-            (_state, _snapshot, _raftTerm) = (state, null, entry.RaftTerm);
+            (_state, _raftTerm) = (state, entry.RaftTerm);
         }
     }
 
@@ -41,7 +50,7 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
         lock (_lock)
         {
             _entries.Clear();
-            (_state, _snapshot, _before, _bytes, _raftTerm) = (state, null, state.Index, 0, raftTerm);
+            (_state, _before, _bytes, _raftTerm) = (state, state.Index, 0, raftTerm);
         }
     }
 
@@ -51,11 +60,9 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
     /// </summary>
     public StateUpdate FindUpdate(StateQuery query)
     {
-        ClusterState state;
-        long raftTerm;
         lock (_lock)
         {
-            (state, raftTerm) = (_state, _raftTerm);
+            var state = _state;
             var isSame = query.Origin == state.Origin;
             if (state.Origin is null || (isSame ? query.Index >= state.Index : IsLaterHistory(query.Origin, state.Origin)))
             {
@@ -64,24 +71,30 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
 
             if (isSame && query.Index >= _before)
             {
-                var missing = _entries.Where(entry => entry.Index > query.Index);
-                return new StateUpdate { Origin = state.Origin, Index = state.Index, Entries = [.. missing] };
+                return EntriesAfter(query.Index);
             }
 
-            if (_snapshot is { } known)
-            {
-                return new StateUpdate { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = known };
-            }
+            return new StateUpdate { Origin = state.Origin, Index = state.Index, RaftTerm = _raftTerm, Snapshot = new EncodedState(state) };
         }
+    }
 
-        // Encode outside the lock, so that applying log entries is not blocked.
-        var snapshot = CoreCodec.Encode(state);
-        lock (_lock)
+    /// <summary>A response ends once it exceeds the base size, because entries are not streamed.</summary>
+    private StateUpdate EntriesAfter(long index)
+    {
+        List<CommittedEntry> missing = [];
+        var bytes = 0;
+        foreach (var entry in _entries.Where(entry => entry.Index > index))
         {
-            _snapshot = ReferenceEquals(_state, state) ? snapshot : _snapshot;
+            if (bytes > maxBytes)
+            {
+                return new StateUpdate { Origin = _state.Origin, Index = missing[^1].Index, Entries = [.. missing] };
+            }
+
+            missing.Add(entry);
+            bytes += entry.Entry.Length;
         }
 
-        return new StateUpdate { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = snapshot };
+        return new StateUpdate { Origin = _state.Origin, Index = _state.Index, Entries = [.. missing] };
     }
 
     /// <summary>

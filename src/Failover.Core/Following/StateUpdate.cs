@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Failover.Serialization;
 
 namespace Failover.Following;
 
@@ -9,7 +10,7 @@ internal sealed record StateUpdate
     /// <summary>The <see cref="Elections.ClusterState.Origin"/> of the current state.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>The index of the last log entry that the responding member has applied.</summary>
+    /// <summary>The index of the last log entry that the responding member has applied, or of the last of the entries sent.</summary>
     public long Index { get; init; }
 
     /// <summary>The Raft term in which that entry was appended, or 0 if the member does not report it.</summary>
@@ -17,7 +18,7 @@ internal sealed record StateUpdate
 
     /// <summary>A snapshot that replaces the follower's state, or null if <see cref="Entries"/> are sufficient.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ReadOnlyMemory<byte>? Snapshot { get; init; }
+    public EncodedState? Snapshot { get; init; }
 
     /// <summary>The entries that the follower is missing, in order and without gaps.</summary>
     public ImmutableArray<CommittedEntry> Entries

@@ -3,6 +3,8 @@ namespace Failover.Raft;
 /// <summary>A Raft request, encoded as in protocol version 2.</summary>
 internal abstract record RaftRequest(long RaftTerm)
 {
+    private const int InstallHeaderLength = 1 + sizeof(long);
+
     private enum Kind : byte
     {
         Vote = 1,
@@ -42,10 +44,17 @@ internal abstract record RaftRequest(long RaftTerm)
         return stream.ToArray();
     }
 
+    /// <summary>Returns the bytes of <see cref="Encode"/> without copying a snapshot.</summary>
+    public ReadOnlyMemory<byte>[] EncodeInParts() =>
+        this is Install install ? [new Install(RaftTerm, default).Encode(), install.Snapshot] : [Encode()];
+
+    /// <summary>Decodes a request. A snapshot refers to the memory of the message.</summary>
     /// <exception cref="InvalidDataException">The message is malformed.</exception>
     public static RaftRequest Decode(ReadOnlyMemory<byte> message)
     {
-        using var stream = new MemoryStream(message.ToArray(), writable: false);
+        var isInstall = message.Length >= InstallHeaderLength && message.Span[0] == (byte)Kind.Install;
+        var fields = isInstall ? message[..InstallHeaderLength] : message;
+        using var stream = new MemoryStream(fields.ToArray(), writable: false);
         using var reader = new BinaryReader(stream);
         try
         {
@@ -54,7 +63,7 @@ internal abstract record RaftRequest(long RaftTerm)
                 Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), !reader.ReadBoolean()),
                 Kind.Append => new Append(
                     reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
-                Kind.Install => new Install(reader.ReadInt64(), reader.ReadBytes((int)(stream.Length - stream.Position))),
+                Kind.Install => new Install(reader.ReadInt64(), message[InstallHeaderLength..]),
                 var kind => throw new InvalidDataException($"unknown Raft message kind {(byte)kind}"),
             };
         }

@@ -1,6 +1,6 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Json;
-using Failover.Audit;
 using Failover.Elections;
 using Failover.Following;
 using Failover.Sessions;
@@ -20,8 +20,7 @@ internal static class CoreCodec
     public static byte[] Encode(SessionMessage message) =>
         JsonSerializer.SerializeToUtf8Bytes(message, CoreJson.Default.SessionMessage);
 
-    public static byte[] Encode(ClusterState state) =>
-        JsonSerializer.SerializeToUtf8Bytes(ToSnapshot(state), CoreJson.Default.ClusterSnapshot);
+    public static byte[] Encode(ClusterState state) => new EncodedState(state).ToArray();
 
     public static byte[] Encode(StateQuery query) => JsonSerializer.SerializeToUtf8Bytes(query, CoreJson.Default.StateQuery);
 
@@ -82,17 +81,7 @@ internal static class CoreCodec
             : throw new InvalidDataException($"A {message.GetType().Name} contains an invalid time value.");
     }
 
-    public static ClusterState DecodeState(ReadOnlySpan<byte> bytes)
-    {
-        var snapshot = Read(bytes, CoreJson.Default.ClusterSnapshot);
-        Complete<ClusterSnapshot, AuditRecord>(snapshot, [.. snapshot.EarlierDecisions ?? [], .. snapshot.Audit]);
-        Complete<ClusterSnapshot, PartitionSet>(snapshot, [.. snapshot.PartitionSets ?? []]);
-        return snapshot.Format is >= DataFormat.Initial and <= DataFormat.Latest
-            ? FromSnapshot(snapshot)
-            : throw new InvalidDataException(
-                $"The snapshot has format {snapshot.Format}; this version reads formats {DataFormat.Initial} to {DataFormat.Latest}. " +
-                "Upgrade this member first.");
-    }
+    public static ClusterState DecodeState(ReadOnlyMemory<byte> bytes) => StateCodec.Decode(new ReadOnlySequence<byte>(bytes));
 
     private static T Read<T>(ReadOnlySpan<byte> bytes, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
     {
@@ -109,45 +98,7 @@ internal static class CoreCodec
     }
 
     /// <summary>The serializer enforces nullable annotations on properties, but not on list items.</summary>
-    private static T Complete<T, TItem>(T read, ImmutableArray<TItem> items)
+    public static T Complete<T, TItem>(T read, ImmutableArray<TItem> items)
         where TItem : class? =>
         items.Contains(null!) ? throw new InvalidDataException($"A {typeof(T).Name} contains a null list item.") : read;
-
-    private static ClusterSnapshot ToSnapshot(ClusterState state) => new()
-    {
-        Format = state.Format,
-        Index = state.Index,
-        Members = [.. state.Members.Values],
-        Elections = [.. state.Elections.Values.Select(ElectionSnapshotDto.Of)],
-        PartitionSets = state.PartitionSets.IsEmpty ? null : [.. state.PartitionSets.Values],
-        Results = [.. state.ResultOrder.Select(key => state.Results[key])],
-        LastRequest = state.LastRequest,
-        Audit = [.. state.Audit.Records],
-        EarlierDecisions = state.Audit.EarlierDecisions.ToArray() is { Length: > 0 } earlier ? earlier : null,
-        AuditHead = state.Audit.Head,
-        AuditCount = state.Audit.Count,
-        Origin = state.Origin,
-        LastForgotten = state.LastForgotten,
-        LowestTerm = state.LowestTerm,
-        LastRemovedTerm = state.LastRemovedTerm,
-        Voters = state.Voters,
-    };
-
-    private static ClusterState FromSnapshot(ClusterSnapshot snapshot) => new()
-    {
-        Format = snapshot.Format,
-        Index = snapshot.Index,
-        Members = Ordinal.Map(snapshot.Members, member => member.Name),
-        Elections = ElectionTable.Of(snapshot.Elections.Select(election => election.ToState())),
-        PartitionSets = Ordinal.Map(snapshot.PartitionSets ?? [], set => set.Name),
-        Results = Ordinal.Map(snapshot.Results, result => result.Key),
-        ResultOrder = ImmutableQueue.CreateRange(snapshot.Results.Select(result => result.Key)),
-        LastRequest = snapshot.LastRequest,
-        Audit = AuditTrail.Restore(snapshot.EarlierDecisions ?? [], [.. snapshot.Audit], snapshot.AuditHead, snapshot.AuditCount),
-        Origin = snapshot.Origin,
-        LastForgotten = snapshot.LastForgotten,
-        LowestTerm = snapshot.LowestTerm,
-        LastRemovedTerm = snapshot.LastRemovedTerm,
-        Voters = snapshot.Voters,
-    };
 }

@@ -82,19 +82,19 @@ internal sealed record ElectionSnapshotDto
         IsAbandoned = election.IsAbandoned,
     };
 
-    public ElectionState ToState() => new()
+    public ElectionState ToState(SharedValues shared) => new()
     {
         Name = Name,
-        Policy = Policy,
-        Candidates = Ordinal.Map(Candidates, candidate => candidate.Member),
+        Policy = shared.Share(Policy),
+        Candidates = shared.MapOf(Candidates),
         Quarantined = Ordinal.Map(Quarantined, quarantine => quarantine.Member),
-        Leader = Leader,
+        Leader = Leader is { } leader ? shared.Share(leader) : null,
         Term = Term,
         Cause = Cause,
         Reason = Reason,
         Since = Since,
         DetectionMs = DetectionMs,
-        History = History,
+        History = ImmutableArray.CreateRange<TermRecord, TermRecord>(History, shared.Share),
         PolicyRevision = PolicyRevision,
         IsPolicySetByOperator = IsPolicySetByOperator ?? PolicyRevision > 1,
         Request = Request,

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Failover.Audit;
 using Failover.Elections;
 using Failover.Following;
@@ -39,25 +40,27 @@ internal sealed class ClusterStateMachine : IReplicatedStateMachine
         Applied?.Invoke(result.State, result.Events);
     }
 
-    public ReadOnlyMemory<byte> CreateSnapshot() => Encode(_state);
+    public ReadOnlyMemory<byte> CreateSnapshot() => Encode(_state).ToArray();
 
-    public Func<ReadOnlyMemory<byte>> CaptureSnapshot()
+    public Func<ReadOnlySequence<byte>> CaptureSnapshot()
     {
         var state = _state;
         return () => Encode(state);
     }
 
-    public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
+    public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot) => Restore(position, new ReadOnlySequence<byte>(snapshot));
+
+    public void Restore(LogPosition position, ReadOnlySequence<byte> snapshot)
     {
-        Set(CoreCodec.DecodeState(snapshot.Span));
+        Set(StateCodec.Decode(snapshot));
         Recent?.Restored(_state, position.RaftTerm);
         Applied?.Invoke(_state, null);
     }
 
-    private ReadOnlyMemory<byte> Encode(ClusterState state)
+    private ReadOnlySequence<byte> Encode(ClusterState state)
     {
-        var snapshot = CoreCodec.Encode(state);
-        SnapshotTaken?.Invoke(snapshot.Length);
+        var snapshot = new EncodedState(state).ToSequence();
+        SnapshotTaken?.Invoke(int.CreateSaturating(snapshot.Length));
         return snapshot;
     }
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Failover.Raft;
 using Failover.Storage;
 
@@ -22,9 +23,11 @@ internal sealed class ConfigurationFence(ClusterStateMachine machine, ActiveConf
 
     public ReadOnlyMemory<byte> CreateSnapshot() => machine.CreateSnapshot();
 
-    public Func<ReadOnlyMemory<byte>> CaptureSnapshot() => machine.CaptureSnapshot();
+    public Func<ReadOnlySequence<byte>> CaptureSnapshot() => machine.CaptureSnapshot();
 
-    public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
+    public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot) => Restore(position, new ReadOnlySequence<byte>(snapshot));
+
+    public void Restore(LogPosition position, ReadOnlySequence<byte> snapshot)
     {
         if (configuration.AppliesEntries)
         {

@@ -230,7 +230,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         await DiskThreads.RunAsync(() =>
         {
             _recoveries.AddFormerVoters(formerVoters);
-            _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
+            _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State);
             _recoveries.Complete();
         }).ConfigureAwait(false);
         Activate(_active!.Configuration.Next(snapshot.Voters), snapshot.Voters);
@@ -351,11 +351,11 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         {
             var previous = before.Configuration.IsOtherHistory ? VoterConfiguration.NoGeneration : before.Configuration.Generation;
             await DiskThreads.RunAsync(_recoveries.ForgetAbandonment).ConfigureAwait(false);
-            await DiskThreads.RunAsync(() => _store.Begin(voters, previous, position, snapshot.State.Span)).ConfigureAwait(false);
+            await DiskThreads.RunAsync(() => _store.Begin(voters, previous, position, snapshot.State)).ConfigureAwait(false);
         }
         else
         {
-            await DiskThreads.RunAsync(() => _store.RecordRemoval(before.Configuration.Generation, position, snapshot.State.Span))
+            await DiskThreads.RunAsync(() => _store.RecordRemoval(before.Configuration.Generation, position, snapshot.State))
                 .ConfigureAwait(false);
         }
 

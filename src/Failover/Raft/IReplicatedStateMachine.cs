@@ -1,3 +1,4 @@
+using System.Buffers;
 using Failover.Storage;
 
 namespace Failover.Raft;
@@ -15,10 +16,10 @@ internal interface IReplicatedStateMachine
     ReadOnlyMemory<byte> CreateSnapshot();
 
     /// <summary>Like <see cref="CreateSnapshot"/>, but the state may be encoded later, while further entries are applied.</summary>
-    Func<ReadOnlyMemory<byte>> CaptureSnapshot()
+    Func<ReadOnlySequence<byte>> CaptureSnapshot()
     {
         var snapshot = CreateSnapshot();
-        return () => snapshot;
+        return () => new ReadOnlySequence<byte>(snapshot);
     }
 
     /// <summary>
@@ -26,4 +27,7 @@ internal interface IReplicatedStateMachine
     /// unreadable.
     /// </summary>
     void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot);
+
+    /// <summary>Replaces the state with a snapshot that was received in pieces.</summary>
+    void Restore(LogPosition position, ReadOnlySequence<byte> snapshot) => Restore(position, snapshot.ToArray());
 }

@@ -16,6 +16,7 @@ internal sealed class DataDirectory : IDisposable
     private readonly string _path;
     private readonly DirectoryLock _lock;
     private ProgressFile? _progress;
+    private (SnapshotFile Snapshot, ReadOnlyMemory<byte> State)? _newest;
     private volatile MemberRecord? _record;
 
     private DataDirectory(string path, DirectoryLock directoryLock, DiskWatch? disk)
@@ -42,9 +43,6 @@ internal sealed class DataDirectory : IDisposable
     /// <summary>Must be notified of every write that the member waits for.</summary>
     public DiskWatch Disk { get; }
 
-    /// <summary>The newest valid snapshot and its state.</summary>
-    public (SnapshotFile Snapshot, ReadOnlyMemory<byte> State)? Newest { get; private set; }
-
     /// <summary>The persisted member record. Safe to read from any thread.</summary>
     public MemberRecord Record => _record!;
 
@@ -58,6 +56,14 @@ internal sealed class DataDirectory : IDisposable
     /// recovery procedure. Does not change while the directory is open.
     /// </summary>
     public bool IsRejoining { get; private set; }
+
+    /// <summary>Returns the newest valid snapshot and its state only once, so that the encoded state does not stay in memory.</summary>
+    public (SnapshotFile Snapshot, ReadOnlyMemory<byte> State)? TakeNewest()
+    {
+        var newest = _newest;
+        _newest = null;
+        return newest;
+    }
 
     /// <summary>Locks and validates the directory, creating it if necessary.</summary>
     /// <exception cref="DataDirectoryException">
@@ -324,8 +330,8 @@ internal sealed class DataDirectory : IDisposable
 
     private void LoadSnapshot(LogProgress progress)
     {
-        Newest = Snapshots.LoadNewest();
-        var index = Newest?.Snapshot.Position.Index ?? 0;
+        _newest = Snapshots.LoadNewest();
+        var index = _newest?.Snapshot.Position.Index ?? 0;
         if (index < progress.InstalledSnapshot)
         {
             throw Damaged(
@@ -336,7 +342,7 @@ internal sealed class DataDirectory : IDisposable
 
     private void CheckLog(LogProgress progress)
     {
-        var snapshotIndex = Newest?.Snapshot.Position.Index ?? 0;
+        var snapshotIndex = _newest?.Snapshot.Position.Index ?? 0;
         var stored = RaftCheckpointFile.Read(_files.RaftCheckpoint);
         var (commitIndex, lastIndex) = stored ?? (0, 0);
         if (Math.Max(lastIndex, snapshotIndex) < progress.LastIndex || commitIndex < 0 || lastIndex < 0)

@@ -1,10 +1,12 @@
+using System.Buffers;
 using System.Runtime.InteropServices;
 using Failover.Diagnostics;
+using Failover.Serialization;
 using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Storage;
 
-/// <summary>Operations on small files that are atomic and durable when the call returns.</summary>
+/// <summary>Operations on files that are atomic and durable when the call returns.</summary>
 internal static partial class DurableFile
 {
     /// <summary>MOVEFILE_REPLACE_EXISTING and MOVEFILE_WRITE_THROUGH.</summary>
@@ -16,12 +18,22 @@ internal static partial class DurableFile
     private const int Win32Error = unchecked((int)0x80070000);
 
     /// <summary>Replaces a file atomically: writes and flushes a temporary file, renames it, and flushes the directory.</summary>
-    public static void Replace(string path, ReadOnlySpan<byte> content)
+    /// <param name="path">The file.</param>
+    /// <param name="content">The new content, or its beginning.</param>
+    /// <param name="rest">The remaining content.</param>
+    public static void Replace(string path, ReadOnlySpan<byte> content, ReadOnlySequence<byte> rest = default)
     {
         var temporary = path + ".new";
         using (var handle = Create(temporary))
         {
             RandomAccess.Write(handle, content, 0);
+            long offset = content.Length;
+            foreach (var piece in rest)
+            {
+                RandomAccess.Write(handle, piece.Span, offset);
+                offset += piece.Length;
+            }
+
             DiskFlush.File(handle, temporary);
         }
 
@@ -41,6 +53,24 @@ internal static partial class DurableFile
             stream.ReadExactly(content);
         });
         return content;
+    }
+
+    /// <summary>Returns whether a file consists of exactly these pieces, without loading all of it.</summary>
+    public static bool HasContent(string path, IReadOnlyList<ReadOnlyMemory<byte>> pieces)
+    {
+        var buffer = new byte[64 * 1024];
+        var isEqual = false;
+        BusyFiles.Retry(() =>
+        {
+            using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            isEqual = stream.Length == pieces.Sum(piece => (long)piece.Length) && Chunk.Split(pieces, buffer.Length).All(expected =>
+            {
+                var actual = buffer.AsSpan(0, expected.Bytes.Length);
+                stream.ReadExactly(actual);
+                return actual.SequenceEqual(expected.Bytes.Span);
+            });
+        });
+        return isEqual;
     }
 
     /// <summary>Deletes a file, if it exists, so that a power failure cannot bring it back.</summary>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 
@@ -10,15 +11,18 @@ internal static class SnapshotFormat
     private const int DescriptionLength = 32;
     private const int HeaderLength = DescriptionLength + SHA256.HashSizeInBytes;
 
-    public static byte[] Encode(LogPosition position, ReadOnlySpan<byte> state)
+    public static byte[] Encode(LogPosition position, ReadOnlySpan<byte> state) =>
+        [.. CreateHeader(position, new ReadOnlySequence<byte>(state.ToArray())), .. state];
+
+    /// <summary>Returns the bytes that precede the state.</summary>
+    public static byte[] CreateHeader(LogPosition position, ReadOnlySequence<byte> state)
     {
-        var content = new byte[HeaderLength + state.Length];
+        var content = new byte[HeaderLength];
         BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(8), position.Index);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(16), position.RaftTerm);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(24), state.Length);
-        state.CopyTo(content.AsSpan(HeaderLength));
-        Hash(content, content.AsSpan(DescriptionLength, SHA256.HashSizeInBytes));
+        Hash(content, state, content.AsSpan(DescriptionLength, SHA256.HashSizeInBytes));
         return content;
     }
 
@@ -34,18 +38,22 @@ internal static class SnapshotFormat
         }
 
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        Hash(content.Span, hash);
+        Hash(content.Span, new ReadOnlySequence<byte>(content[HeaderLength..]), hash);
         position = new LogPosition(
             BinaryPrimitives.ReadInt64LittleEndian(content.Span[8..]), BinaryPrimitives.ReadInt64LittleEndian(content.Span[16..]));
         state = content[HeaderLength..];
         return hash.SequenceEqual(content.Span.Slice(DescriptionLength, SHA256.HashSizeInBytes));
     }
 
-    private static void Hash(ReadOnlySpan<byte> content, Span<byte> destination)
+    private static void Hash(ReadOnlySpan<byte> header, ReadOnlySequence<byte> state, Span<byte> destination)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(content[..DescriptionLength]);
-        hash.AppendData(content[HeaderLength..]);
+        hash.AppendData(header[..DescriptionLength]);
+        foreach (var piece in state)
+        {
+            hash.AppendData(piece.Span);
+        }
+
         hash.GetHashAndReset(destination);
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 
 namespace Failover.Storage;
@@ -41,17 +42,18 @@ internal sealed class SnapshotStore(string path)
 
     /// <summary>Stores a snapshot durably, and verifies it by reading it back.</summary>
     /// <exception cref="IOException">The snapshot could not be written or read back.</exception>
-    public SnapshotFile Save(LogPosition position, ReadOnlySpan<byte> content)
+    public SnapshotFile Save(LogPosition position, ReadOnlySequence<byte> state)
     {
         DurableFile.CreateDirectory(path);
         var file = System.IO.Path.Combine(path, position.Index.ToString("D20", CultureInfo.InvariantCulture) + Extension);
-        DurableFile.Replace(file, content);
-        if (!DurableFile.Read(file).AsSpan().SequenceEqual(content))
+        var header = SnapshotFormat.CreateHeader(position, state);
+        DurableFile.Replace(file, header, state);
+        if (!DurableFile.HasContent(file, [header, .. state]))
         {
             throw new IOException($"The snapshot {file} does not read back as it was written.");
         }
 
-        return new SnapshotFile(file, position, content.Length);
+        return new SnapshotFile(file, position, header.Length + state.Length);
     }
 
     /// <summary>Deletes all but the newest two snapshots. A file that another program has open is deleted next time.</summary>

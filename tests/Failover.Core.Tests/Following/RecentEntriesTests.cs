@@ -15,7 +15,7 @@ public sealed class RecentEntriesTests
 
         var update = _recent.FindUpdate(new StateQuery(null, 0, 0));
 
-        Assert.Equal(3, CoreCodec.DecodeState(update.Snapshot!.Value.Span).Index);
+        Assert.Equal(3, CoreCodec.DecodeState(update.Snapshot!.ToArray()).Index);
         Assert.Equal(("first", 3), (update.Origin, update.Index));
     }
 

@@ -27,7 +27,7 @@ public sealed class ConfigurationFenceTests
         var taken = Assert.Single(_ended);
         Assert.Equal((1, 1), (taken.Index, taken.RaftTerm));
         Assert.Equal(["a", "b"], taken.Voters.Names);
-        Assert.Equal(1, CoreCodec.DecodeState(taken.State.Span).Index);
+        Assert.Equal(1, CoreCodec.DecodeState(taken.State).Index);
         Assert.Equal(1, _machine.State.Index);
     }
 
@@ -42,7 +42,7 @@ public sealed class ConfigurationFenceTests
         Assert.Equal(0, encodings);
         fence.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
 
-        Assert.Equal(0, CoreCodec.DecodeState(encode().Span).Index);
+        Assert.Equal(0, StateCodec.Decode(encode()).Index);
     }
 
     [Fact]

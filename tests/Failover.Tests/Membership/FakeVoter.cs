@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Failover.Following;
 using Failover.Membership;
-using Failover.Serialization;
 using Failover.Transport;
 
 namespace Failover.Tests.Membership;
@@ -22,15 +21,23 @@ internal sealed class FakeVoter : IFrameChannel
 
     public string? CloseReason => null;
 
+    public Action? OnRequest { get; init; }
+
     public Task Closed => _closed.Task;
 
     public void Publish(StateUpdate update)
     {
-        ReadOnlyMemory<byte> bytes = CoreCodec.Encode(update);
-        _responses.Writer.TryWrite(StateFrames.TakeChunk(ref bytes));
+        foreach (var frame in StateFrames.Encode(update))
+        {
+            _responses.Writer.TryWrite(frame.ToArray());
+        }
     }
 
-    public bool TrySend(ReadOnlyMemory<byte> frame) => true;
+    public bool TrySend(ReadOnlyMemory<byte> frame)
+    {
+        OnRequest?.Invoke();
+        return true;
+    }
 
     public IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAllAsync(CancellationToken cancellationToken) =>
         _responses.Reader.ReadAllAsync(cancellationToken);

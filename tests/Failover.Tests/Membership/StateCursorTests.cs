@@ -1,6 +1,7 @@
 using Failover.Elections;
 using Failover.Following;
 using Failover.Membership;
+using Failover.Serialization;
 using Failover.Transport;
 
 namespace Failover.Tests.Membership;
@@ -81,7 +82,7 @@ public sealed class StateCursorTests
     private void Enter(string origin, long lowestTerm = 0)
     {
         _history.Enter(ClusterState.Initial with { Origin = origin, LowestTerm = lowestTerm });
-        _cursor.Advance(new StateUpdate { Origin = origin, Index = 10, Snapshot = new byte[1] });
+        _cursor.Advance(new StateUpdate { Origin = origin, Index = 10, Snapshot = EncodedState.Empty });
     }
 
     private void Miss()

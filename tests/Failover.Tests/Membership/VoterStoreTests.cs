@@ -25,7 +25,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         using (var store = new VoterStore(Path, "test", "m1"))
         {
             Assert.Null(store.Open());
-            store.Begin(Next, VoterList.First, position, state.Span);
+            store.Begin(Next, VoterList.First, position, state);
         }
 
         await AssertContinuesAsync(position);
@@ -41,7 +41,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         Copy(Path, CopyPath);
         using (var store = new VoterStore(CopyPath, "test", "m1"))
         {
-            store.Begin(Next, VoterList.First, position, state.Span);
+            store.Begin(Next, VoterList.First, position, state);
             Copy(store.PathOf(2), System.IO.Path.Combine(Path, "voters-2"));
         }
 
@@ -56,7 +56,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         await _cluster.StopAllAsync();
         using (var store = new VoterStore(Path, "test", "m1"))
         {
-            store.Begin(Next, VoterList.First, position, state.Span);
+            store.Begin(Next, VoterList.First, position, state);
         }
 
         await AssertContinuesAsync(position);
@@ -69,7 +69,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         Copy(Path, CopyPath);
         using (var store = new VoterStore(Path, "test", "m1"))
         {
-            store.Begin(Next, VoterList.First, position, state.Span);
+            store.Begin(Next, VoterList.First, position, state);
         }
 
         Copy(CopyPath, Path);
@@ -89,19 +89,19 @@ public sealed class VoterStoreTests : IAsyncDisposable
     {
         var (position, state) = await FillAsync();
         using var store = new VoterStore(Path, "test", "m1");
-        store.Begin(ListOf(2), VoterList.First, position, state.Span);
+        store.Begin(ListOf(2), VoterList.First, position, state);
         var remembered = new Dictionary<string, StorageEpoch> { ["m2"] = new(5, Guid.NewGuid()) };
         CheckedFile.Write(PeersOf(2), remembered, ConsensusJson.Default.DictionaryStringStorageEpoch);
 
-        store.Begin(ListOf(3), 2, position, state.Span);
+        store.Begin(ListOf(3), 2, position, state);
         Assert.Equal(remembered, CheckedFile.Read(PeersOf(3), ConsensusJson.Default.DictionaryStringStorageEpoch));
 
         // An operator has replaced m2 by itself.
-        store.Begin(ListOf(4) with { Voters = [new Voter("m1", ""), new Voter("m2", "") { RenewedIn = 4 }] }, 3, position, state.Span);
+        store.Begin(ListOf(4) with { Voters = [new Voter("m1", ""), new Voter("m2", "") { RenewedIn = 4 }] }, 3, position, state);
         Assert.Empty(CheckedFile.Read(PeersOf(4), ConsensusJson.Default.DictionaryStringStorageEpoch)!);
 
         // In voter set 5, m2 may have been removed and added again with another directory.
-        store.Begin(ListOf(6), 4, position, state.Span);
+        store.Begin(ListOf(6), 4, position, state);
         Assert.False(File.Exists(PeersOf(6)));
 
         string PeersOf(long generation) => System.IO.Path.Combine(store.PathOf(generation), "peers");
@@ -150,7 +150,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
             new VoterList(2, [.. cluster.Names.Select(member => new Voter(member, ""))], new OperatorNote("ann", "planned", "k")),
             VoterList.First,
             position,
-            state.Span);
+            state);
         Directory.Move(store.PathOf(2), cluster.SettingsOf(name).DataDirectory);
     }
 

@@ -242,7 +242,7 @@ internal sealed class NonVoterLog(
 
         if (update.Snapshot is { } snapshot)
         {
-            stateMachine.Restore(new LogPosition(update.Index, update.RaftTerm), snapshot);
+            stateMachine.Restore(new LogPosition(update.Index, update.RaftTerm), snapshot.ToSequence());
         }
 
         foreach (var entry in update.Entries)

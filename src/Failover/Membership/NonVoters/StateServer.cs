@@ -28,7 +28,7 @@ internal sealed class StateServer(
     {
         // Leave the accepting thread.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        ReadOnlyMemory<byte> rest = default;
+        IEnumerator<ReadOnlyMemory<byte>>? response = null;
         StateUpdate? sent = null;
         try
         {
@@ -40,10 +40,11 @@ internal sealed class StateServer(
                     sent = query.Check is { } check && IsVoter(channel)
                         ? new StateUpdate { FailedProbes = await FindUnreachable(check).ConfigureAwait(false) }
                         : await WaitForUpdateAsync(query, sent).ConfigureAwait(false);
-                    rest = CoreCodec.Encode(sent);
+                    response?.Dispose();
+                    response = StateFrames.Encode(sent).GetEnumerator();
                 }
 
-                if (!channel.TrySend(StateFrames.TakeChunk(ref rest)))
+                if (response is null || !response.MoveNext() || !channel.TrySend(response.Current))
                 {
                     break;
                 }
@@ -53,8 +54,11 @@ internal sealed class StateServer(
         {
             // After a malformed request the peer has to reconnect.
         }
-
-        await channel.DisposeAsync().ConfigureAwait(false);
+        finally
+        {
+            response?.Dispose();
+            await channel.DisposeAsync().ConfigureAwait(false);
+        }
     }
 
     /// <summary>Only a peer that had to present a voter's certificate may direct this member to connect somewhere.</summary>

@@ -1,6 +1,5 @@
 using System.Net;
 using Failover.Following;
-using Failover.Serialization;
 using Failover.Transport;
 
 namespace Failover.Membership;
@@ -8,6 +7,9 @@ namespace Failover.Membership;
 /// <summary>A channel on which a non-voting member requests the committed state from a voter. One request at a time.</summary>
 internal sealed class VoterConnection : IAsyncDisposable
 {
+    /// <summary>A response is large after this many chunks, which are 4 MiB.</summary>
+    private const int ChunksWithoutTurn = 16;
+
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _timeProvider;
     private readonly CancellationTokenSource _closing = new();
@@ -48,12 +50,38 @@ internal sealed class VoterConnection : IAsyncDisposable
     /// <exception cref="IOException">The channel closed.</exception>
     /// <exception cref="OperationCanceledException">The voter did not respond in time, or the caller cancelled.</exception>
     /// <exception cref="InvalidDataException">The response is malformed.</exception>
-    public async Task RequestAsync(StateQuery query, CancellationToken cancellationToken)
+    public Task RequestAsync(StateQuery query, CancellationToken cancellationToken) => RequestAsync(query, turn: null, cancellationToken);
+
+    /// <summary>
+    /// Sends a request, and continues a large response only while it holds the turn. Parallel connections share a turn, so that a member
+    /// does not download the same state from several voters at once.
+    /// </summary>
+    public async Task RequestAsync(StateQuery query, SemaphoreSlim? turn, CancellationToken cancellationToken)
     {
         await using var registration = cancellationToken.Register(_closing.Cancel).ConfigureAwait(false);
-        var response = await StateFrames.RequestAsync(Channel, _frames, CoreCodec.Encode(query), RestartTimeout).ConfigureAwait(false);
-        _silence?.Dispose();
-        Response = CoreCodec.DecodeUpdate(response.Span);
+        SemaphoreSlim? held = null;
+        try
+        {
+            var response = await StateFrames.RequestAsync(Channel, _frames, query, BeforeChunkAsync).ConfigureAwait(false);
+            _silence?.Dispose();
+            Response = response.Complete();
+        }
+        finally
+        {
+            held?.Release();
+        }
+
+        async Task BeforeChunkAsync(int received)
+        {
+            if (received == ChunksWithoutTurn && turn is not null)
+            {
+                _silence?.Dispose();
+                await turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+                held = turn;
+            }
+
+            RestartTimeout();
+        }
     }
 
     public async ValueTask DisposeAsync()

@@ -187,7 +187,7 @@ internal sealed class VoterConnector(
     {
         do
         {
-            await connection.RequestAsync(search.Query, cancellationToken).ConfigureAwait(false);
+            await connection.RequestAsync(search.Query, search.DownloadTurn, cancellationToken).ConfigureAwait(false);
         }
         while (search.Rate(connection) == VoterRating.Waiting
             && connection.Response.IsEmpty
@@ -197,5 +197,7 @@ internal sealed class VoterConnector(
     private sealed record Search(StateQuery Query, Func<VoterConnection, VoterRating> Rate, VoterRace Race, long StartedAt)
     {
         public ConcurrentBag<IOException> Errors { get; } = [];
+
+        public SemaphoreSlim DownloadTurn { get; } = new(1, 1);
     }
 }

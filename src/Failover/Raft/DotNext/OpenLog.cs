@@ -98,7 +98,7 @@ internal sealed class OpenLog : IAsyncDisposable
 
     private static void RestoreNewest(DataDirectory directory, StateMachineAdapter adapter)
     {
-        if (directory.Newest is not { } newest)
+        if (directory.TakeNewest() is not { } newest)
         {
             return;
         }

@@ -260,7 +260,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     {
         try
         {
-            return await snapshot.ToByteArrayAsync(token: token).ConfigureAwait(false);
+            return await snapshot.ReadAsync(token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is InvalidDataException or IOException or UnauthorizedAccessException)
         {

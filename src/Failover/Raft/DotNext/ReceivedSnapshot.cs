@@ -20,6 +20,13 @@ internal sealed class ReceivedSnapshot(LogPosition position, ReadOnlyMemory<byte
     public long? Length => content.Length;
 
     /// <inheritdoc />
+    public bool TryGetMemory(out ReadOnlyMemory<byte> memory)
+    {
+        memory = content;
+        return true;
+    }
+
+    /// <inheritdoc />
     public ValueTask WriteToAsync<TWriter>(TWriter writer, CancellationToken token)
         where TWriter : IAsyncBinaryWriter => writer.WriteAsync(content, null, token);
 }

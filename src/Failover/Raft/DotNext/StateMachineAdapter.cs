@@ -162,13 +162,13 @@ internal sealed class StateMachineAdapter(
         }
     }
 
-    private void Save(LogPosition position, Func<ReadOnlyMemory<byte>> encode)
+    private void Save(LogPosition position, Func<ReadOnlySequence<byte>> encode)
     {
         try
         {
             var state = encode();
             Failpoints.Reach(Failpoint.SnapshotTaken);
-            var saved = store.Save(position, SnapshotFormat.Encode(position, state.Span));
+            var saved = store.Save(position, state);
             Failpoints.Reach(Failpoint.SnapshotSaved);
 
             // Keep a newer snapshot that a coordinator may have sent in the meantime.
@@ -188,7 +188,11 @@ internal sealed class StateMachineAdapter(
 
     private async Task InstallAsync(LogEntry entry, CancellationToken token)
     {
-        var content = await entry.ToByteArrayAsync(token: token).ConfigureAwait(false);
+        if (!((IDataTransferObject)entry).TryGetMemory(out var content))
+        {
+            content = await entry.ToByteArrayAsync(token: token).ConfigureAwait(false);
+        }
+
         if (!SnapshotFormat.TryDecode(content, out var position, out var state) || position.Index != entry.Index)
         {
             throw new InvalidDataException("A truncated or corrupt snapshot was received and rejected.");
@@ -198,7 +202,7 @@ internal sealed class StateMachineAdapter(
         try
         {
             Failpoints.Reach(Failpoint.SnapshotReceived);
-            var saved = await DiskThreads.RunAsync(() => store.Save(position, content)).ConfigureAwait(false);
+            var saved = await DiskThreads.RunAsync(() => store.Save(position, new(state))).ConfigureAwait(false);
             Failpoints.Reach(Failpoint.SnapshotStored);
             Restore(saved, state);
         }

@@ -23,7 +23,11 @@ internal sealed class StoredSnapshot(SnapshotFile file) : ISnapshot
 
     /// <inheritdoc />
     public async ValueTask WriteToAsync<TWriter>(TWriter writer, CancellationToken token)
-        where TWriter : IAsyncBinaryWriter
+        where TWriter : IAsyncBinaryWriter =>
+        await writer.WriteAsync(await ReadAsync(token).ConfigureAwait(false), null, token).ConfigureAwait(false);
+
+    /// <exception cref="InvalidDataException">The file is damaged.</exception>
+    public async Task<byte[]> ReadAsync(CancellationToken token)
     {
         var content = await File.ReadAllBytesAsync(Path, token).ConfigureAwait(false);
         if (!SnapshotFormat.TryDecode(content, out _, out _))
@@ -31,6 +35,6 @@ internal sealed class StoredSnapshot(SnapshotFile file) : ISnapshot
             throw new InvalidDataException($"The snapshot {Path} does not match its checksum.");
         }
 
-        await writer.WriteAsync(content, null, token).ConfigureAwait(false);
+        return content;
     }
 }

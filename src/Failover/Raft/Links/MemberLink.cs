@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Failover.Configuration;
+using Failover.Serialization;
 using Failover.Transport;
 
 namespace Failover.Raft;
@@ -81,14 +82,15 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
     public async Task<RaftResponse> SendAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
     {
-        var message = request.Encode().AsMemory();
         var number = Interlocked.Increment(ref _lastNumber);
-        for (; message.Length > RaftFrame.PieceLength; message = message[RaftFrame.PieceLength..])
+        RaftResponse response = default;
+        foreach (var chunk in Chunk.Split(request.EncodeInParts(), RaftFrame.PieceLength))
         {
-            await SendAsync(RaftFrame.Kind.Piece, number, message[..RaftFrame.PieceLength], limit, token).ConfigureAwait(false);
+            var kind = chunk.IsLast ? RaftFrame.Kind.Request : RaftFrame.Kind.Piece;
+            response = await SendAsync(kind, number, chunk.Bytes, limit, token).ConfigureAwait(false);
         }
 
-        return await SendAsync(RaftFrame.Kind.Request, number, message, limit, token).ConfigureAwait(false);
+        return response;
     }
 
     /// <summary>

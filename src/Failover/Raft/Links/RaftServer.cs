@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
+using Failover.Serialization;
 using Failover.Transport;
 
 namespace Failover.Raft;
@@ -153,34 +154,34 @@ internal sealed class RaftServer : IAsyncDisposable
     /// <summary>Reassembles a long request from its pieces.</summary>
     private sealed class Pieces
     {
-        private ArrayBufferWriter<byte> _content = new();
+        private SegmentedBuffer _content = new();
         private long _number;
 
         public void Add(long number, ReadOnlySpan<byte> piece)
         {
             if (number != _number)
             {
-                (_number, _content) = (number, new ArrayBufferWriter<byte>());
+                (_number, _content) = (number, new SegmentedBuffer());
             }
 
-            if (_content.WrittenCount + piece.Length > MaxRequestBytes)
+            if (_content.Length + piece.Length > MaxRequestBytes)
             {
                 throw new InvalidDataException($"a Raft message is longer than {MaxRequestBytes} bytes");
             }
 
-            _content.Write(piece);
+            _content.Append(piece.ToArray());
         }
 
         public ReadOnlyMemory<byte> Complete(long number, ReadOnlyMemory<byte> last)
         {
-            if (number != _number || _content.WrittenCount == 0)
+            if (number != _number || _content.Length == 0)
             {
                 return last;
             }
 
             Add(number, last.Span);
-            var whole = _content.WrittenMemory;
-            _content = new ArrayBufferWriter<byte>();
+            var whole = _content.Content.ToArray();
+            _content = new SegmentedBuffer();
             return whole;
         }
     }
