@@ -25,6 +25,10 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string KeyListResolved = "key-list-resolved";
     public const string ServiceFailing = "service-failing";
     public const string ServiceResolved = "service-resolved";
+    public const string CertificateExpiring = "certificate-expiring";
+    public const string CertificateRenewed = "certificate-renewed";
+    public const string AuditFileStopped = "audit-file-stopped";
+    public const string AuditFileResumed = "audit-file-resumed";
     public const string Test = "test";
 
     /// <summary>The maximum length of <see cref="Elections"/>, which keeps the body at about 10 KB.</summary>

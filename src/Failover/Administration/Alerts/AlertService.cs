@@ -14,6 +14,7 @@ internal sealed class AlertService(
     IFailoverOperations operations,
     ClusterFeed feed,
     AlertReceivers receivers,
+    AuditSpace auditSpace,
     IOptions<FailoverOptions> options,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
     GuardedLoggerFactory loggers) : BackgroundService
@@ -36,6 +37,8 @@ internal sealed class AlertService(
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);
         var services = new ServiceAlertWatch();
+        var certificate = new CertificateAlertWatch();
+        var auditFile = new AuditFileAlertWatch();
         var began = time.GetTimestamp();
         var watching = new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }.RunAsync(stoppingToken);
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
@@ -48,6 +51,8 @@ internal sealed class AlertService(
             foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
                 .Concat(services.Evaluate(status, state, now, feed.Clock.Now))
                 .Concat(voters.Evaluate(status, state, now))
+                .Concat(certificate.Evaluate(status, time.GetUtcNow()))
+                .Concat(auditFile.Evaluate(status, auditSpace.Shortage))
                 .Concat(registrations.Evaluate(status, state, now))
                 .Concat(keySources.Evaluate(status, state, now)))
             {
