@@ -29,6 +29,9 @@ internal sealed record Overview
     [Description("Names the voters that are down, or null if none is.")]
     public required string? VoterWarning { get; init; }
 
+    [Description("A message if the responding member's certificate expires soon or has expired, and otherwise null.")]
+    public required string? CertificateWarning { get; init; }
+
     [Description("Describes the first elections, partition sets and groups whose work keeps failing.")]
     public required IReadOnlyList<string> FailureWarnings { get; init; }
 
@@ -65,7 +68,7 @@ internal sealed record Overview
     public required IReadOnlyList<MemberRow> Members { get; init; }
 
     /// <summary>Creates the overview of a status that has already been filtered for the caller.</summary>
-    public static Overview Of(ClusterStatus status, OverviewQuery query, CancellationToken cancellationToken)
+    public static Overview Of(ClusterStatus status, OverviewQuery query, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var isOutage = status.Outage is not null;
         var drained = VacancySummary.DrainedMembers(status);
@@ -84,6 +87,7 @@ internal sealed record Overview
             AuditCount = status.AuditCount,
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
+            CertificateWarning = CertificateText.Warning(status, now),
             FailureWarnings = [.. FailingWorkText.Warnings(status)],
             RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
             ApprovalNotices = [.. ApprovalText.Notices(status)],

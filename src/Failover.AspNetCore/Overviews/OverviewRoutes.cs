@@ -67,7 +67,8 @@ internal sealed class OverviewRoutes(ManagementApi api)
     {
         var query = OverviewQuery.Read(context.Request);
         var status = await api.ViewFor(caller).StatusAsync();
-        var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query, context.RequestAborted), OverviewJson.Default.Overview);
+        var overview = Overview.Of(status, query, api.Clock.GetUtcNow(), context.RequestAborted);
+        var body = JsonSerializer.SerializeToUtf8Bytes(overview, OverviewJson.Default.Overview);
         var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
         var response = context.Response;
         ResponseWriter.SetOutage(response, api.Operations.Outage);

@@ -13,7 +13,8 @@ internal sealed class StatusCommand : CliCommand
     private readonly Option<bool> _checkVoters = new("--check-voters")
     {
         Description =
-            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if a voter is down. Can be combined with --check.",
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if a voter is down, or the queried voter's " +
+            "certificate has expired. Can be combined with --check.",
     };
 
     private readonly Option<bool> _all = new("--all") { Description = "List every election, partition and member." };
@@ -98,6 +99,14 @@ internal sealed class StatusCommand : CliCommand
                 Election = first.Name,
                 Next = [$"See why: failover explain {call.Printer.ArgumentsOf(first.Name)}"],
             };
+        }
+
+        // An expired certificate is checked before a voter that is down, because a restart would not help.
+        var now = call.Clock.GetUtcNow();
+        var isVoter = status.Members.Any(member => member.Name == status.Member && !member.IsJoined);
+        if (call.Get(_checkVoters) && isVoter && status.CertificateExpires is { } end && end <= now)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, CertificateText.Describe(status.Member, end, now));
         }
 
         if (call.Get(_checkVoters) && VoterText.Warning(voters) is { } warning)

@@ -78,7 +78,7 @@ export class Connection {
     } else if (status) {
       this.#line.className = 'connection good';
       this.#text.textContent = `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`;
-      const warnings = [status.voterWarning, ...status.failureWarnings ?? [], ...status.registrationWarnings ?? [], ...status.approvalNotices ?? []].filter(Boolean);
+      const warnings = [status.voterWarning, status.certificateWarning, ...status.failureWarnings ?? [], ...status.registrationWarnings ?? [], ...status.approvalNotices ?? []].filter(Boolean);
       this.#notice.hidden = warnings.length === 0;
       this.#notice.classList.remove('bad');
       update(this.#notice, warnings.map(warning => h('p', null, h('strong', null, bdi(warning)))));
@@ -95,6 +95,7 @@ export class Connection {
       h('p', null, h('strong', null, bdi(text)), ' ', isLost ? bdi(this.#reason) : null,
         willMove ? ' This page will move to another member shortly.' : null,
         willMove && isDialogOpen() ? ' It stays until the dialog is closed.' : null),
+      this.#status?.certificateWarning ? h('p', null, h('strong', null, bdi(this.#status.certificateWarning))) : null,
       pages.length > 0 && h('p', { class: 'actions' },
         pages.slice(0, MAX_LINKS).map(page => h('a', { class: 'button', href: page.url, 'data-key': page.name }, 'Go to ', bdi(page.name))),
         willMove ? h('button', { type: 'button', class: 'quiet', 'data-stay': true }, 'Stay here') : null));
