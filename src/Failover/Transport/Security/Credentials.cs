@@ -38,7 +38,7 @@ internal sealed class Credentials
         Certificate.Thumbprint == other.Certificate.Thumbprint
         && Intermediates.Select(one => one.Thumbprint).SequenceEqual(other.Intermediates.Select(one => one.Thumbprint));
 
-    /// <summary>Whether both hold the same certificates and expire together. A renewed CA may have become valid between two loads.</summary>
+    /// <summary>Whether both hold the same certificates and expire together. A renewed CA can become valid between loads.</summary>
     public bool IsSameAs(Credentials other) => HasSameChainAs(other) && Authorities.IsSameAs(other.Authorities) && Expires == other.Expires;
 
     /// <summary>Returns a copy that also trusts the CAs of the other credentials.</summary>
