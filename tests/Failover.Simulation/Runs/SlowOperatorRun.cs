@@ -83,9 +83,9 @@ internal sealed class SlowOperatorRun(World world, Prng random)
         }
 
         changes.RunUntil(readAt + delays.Min());
-        Approve("ann", request);
+        Submit(ApprovalOf("ann", request));
         changes.RunUntil(readAt + delays.Max());
-        Approve("bob", request);
+        Submit(ApprovalOf("bob", request));
 
         Require(
             proposed.Leaderships.IsHeld("e1", out _) && Election.Leader == request.Candidate,
@@ -135,7 +135,7 @@ internal sealed class SlowOperatorRun(World world, Prng random)
     /// <summary>A standby restarts after the first approval, so the request is not revised. A non-voting one gets a new name.</summary>
     private void ApproveUnseenSession(PromotionRequest request, MemberProcess oldLeader)
     {
-        Approve("cyd", request);
+        Submit(ApprovalOf("cyd", request));
         var standby = world.AllHosts.Last(host => host != oldLeader.Host && host.Member != request.Candidate?.Member);
         standby.Process!.Die(silently: false);
         Wait(5 * Second);
@@ -143,23 +143,27 @@ internal sealed class SlowOperatorRun(World world, Prng random)
         world.StartProcess(standby);
         Wait(5 * Second);
 
-        Approve("dan", request, standby.Member);
-        Approve("eve", request, standby.Member);
+        // Sent together, because the coordinator would void a single accepted approval of that session at its next review.
+        Submit(ApprovalOf("dan", request, standby.Member), ApprovalOf("eve", request, standby.Member));
 
         var isListed = Election.Request?.Evidence.Candidates.Any(report => report.Session == standby.Process!.Session.Id);
         Require(isListed == true, "the request does not list the session that the operators chose");
         world.Coverage.Mark("approval of an unseen session rejected");
     }
 
-    private void Approve(string actor, PromotionRequest request, string? candidate = null) =>
-        Submit(new OperatorCommand.Approve("e1", request.Number, request.Revision, candidate, false, NoteOf(actor)));
+    private OperatorCommand.Approve ApprovalOf(string actor, PromotionRequest request, string? candidate = null) =>
+        new("e1", request.Number, request.Revision, candidate, false, NoteOf(actor));
 
     private OperatorNote NoteOf(string actor) => new(actor, "reviewed", $"{random.NextGuid()}", "password");
 
-    private void Submit(OperatorCommand command)
+    private void Submit(params OperatorCommand[] commands)
     {
         var process = Newest;
-        process.Post(_ => process.Session.Submit(command));
+        foreach (var command in commands)
+        {
+            process.Post(_ => process.Session.Submit(command));
+        }
+
         Wait(Second);
     }
 
