@@ -36,12 +36,20 @@ internal static class StarvationMatrix
             IsDefault = true,
         },
 
-        // A voter closes a connection whose handshake takes 2 s, so this pool must be faster than that.
+        // A voter closes a connection whose handshake takes 2 s, so this cell has half the delay and half the lease.
         new("slow leader, state reset", StarvedRole.Leader, Disturbance.StateConnectionReset, StarvationCost.NoChange)
         {
             PoolDelay = SlowPool / 2,
             RoundTrip = TimeSpan.FromMilliseconds(16),
-            Settings = ShortMaxDelay,
+            Lease = TimeSpan.FromSeconds(2),
+            Settings =
+            [
+                "--Failover:MaxThreadPoolDelay=00:00:05",
+                "--Failover:ElectionTimeoutLower=00:00:00.15",
+                "--Failover:ElectionTimeoutUpper=00:00:00.3",
+                "--Failover:RequestTimeout=00:00:00.05",
+                "--Failover:ConnectTimeout=00:00:00.05",
+            ],
         },
         new("slow voting leader, nothing", StarvedRole.Leader, Disturbance.Nothing, StarvationCost.NoChange)
         {
