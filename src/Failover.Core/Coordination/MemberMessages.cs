@@ -20,6 +20,10 @@ internal static class MemberMessages
         {
             case SessionMessage.Renew renewal:
                 return Renewed(term, link, renewal);
+            case SessionMessage.Registrations when !term.Context.State.IsOpen(link.Id):
+            case SessionMessage.Position when link.Session.IsNonVoter && !term.Context.State.IsOpen(link.Id):
+                // A channel can outlive its session, and nothing would remove this data. The member's next session sends it again.
+                return false;
             case SessionMessage.Registrations registrations:
                 Register(term, link, registrations);
                 return true;

@@ -12,7 +12,7 @@ internal sealed class CommandQueue
 
     private readonly SortedDictionary<string, PendingCommand> _pending = new(StringComparer.Ordinal);
 
-    /// <summary>For each member, the sum of the sizes of its waiters in <see cref="_pending"/>.</summary>
+    /// <summary>For each member that has waiters in <see cref="_pending"/>, the sum of their sizes.</summary>
     private readonly Dictionary<string, int> _bytes = new(StringComparer.Ordinal);
 
     /// <summary>A snapshot of the pending commands.</summary>
@@ -68,6 +68,10 @@ internal sealed class CommandQueue
         foreach (var waiter in pending.Waiters)
         {
             _bytes[waiter.Member] -= waiter.Bytes;
+            if (_bytes[waiter.Member] == 0)
+            {
+                _bytes.Remove(waiter.Member);
+            }
         }
 
         return pending.Waiters;
