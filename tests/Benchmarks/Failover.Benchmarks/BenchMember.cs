@@ -69,7 +69,7 @@ internal static class BenchMember
     /// <summary>Prints when a leadership begins and ends.</summary>
     internal sealed class Stopwatch : LeaderService
     {
-        protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {
             Print("began", leadership.Term);
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Failover.Benchmarks;
+using Failover.Benchmarks.OldClusters;
 
 // Measures member processes on loopback, with default settings. docs/reference/benchmarks.md describes the suites.
 //   [RUNS [NAME=PROGRAM...]]                         every kind of failover, startup and idle cost
@@ -10,6 +11,7 @@ using Failover.Benchmarks;
 //   idle [SECONDS [NAME=PROGRAM...]]                 CPU time, wake-ups and memory of idle members, alongside etcd
 //   joined [RUNS]                                    non-voting members
 //   leases [SECONDS [idle|busy]]                     needless failovers with short leases
+//   old ELECTIONS MIB NAME=CLI...                    restart, joins and failover with full histories; 0 MiB is no limit
 //   scale [[MEMBERSx]ELECTIONS...] [NAME=PROGRAM...] many elections
 //   tls [RUNS]                                       failover with and without TLS
 //   wrapper SECONDS NAME=CLI...                      wake-ups of an idle "failover run", alongside a non-voting member
@@ -32,6 +34,18 @@ if (args is ["joined-members", var prefix, var number, .. var voters])
     return;
 }
 
+if (args is ["with-build", var libraries, .. var command])
+{
+    new BuildContext(libraries).Run(command);
+    return;
+}
+
+if (args is ["tenant-replica", var tenants, .. var settings])
+{
+    await TenantReplica.RunAsync(Number(tenants), settings);
+    return;
+}
+
 if (OperatingSystem.IsWindows())
 {
     Console.Error.WriteLine("The benchmark sends POSIX signals, so it runs on Linux and macOS.");
@@ -41,6 +55,8 @@ if (OperatingSystem.IsWindows())
 await (args switch
 {
     ["scale", .. var counts] => ScaleSuite.RunAsync(counts),
+    ["old", var count, var limit, .. var builds] =>
+        OldClusterRun.RunAsync(Number(count), Number(limit), [.. builds.Select(MemberBuild.Parse)]),
     ["balance", ..] => BalanceSuite.RunAsync(NumberAt(1, 49_000)),
     ["gap", var runs, var cli] => GapSuite.RunAsync(Number(runs), Path.GetFullPath(cli)),
     ["tls", ..] => TlsSuite.RunAsync(NumberAt(1, 20)),

@@ -50,7 +50,7 @@ internal static class ScaleMember
     /// <summary>Does nothing while it leads.</summary>
     internal sealed class Work : LeaderService
     {
-        protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {
             Changes.Writer.TryWrite($"+{leadership.Election}");
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

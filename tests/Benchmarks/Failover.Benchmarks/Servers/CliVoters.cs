@@ -16,6 +16,17 @@ internal sealed class CliVoters(MemberBuild cli, string directory) : IAsyncDispo
 
     public MemberBuild Cli => cli;
 
+    public ProcessSurroundings? Surroundings { get; init; }
+
+    /// <summary>Receives the lines that the voters print.</summary>
+    public Action<string>? Output { get; init; }
+
+    public IReadOnlyList<MemberProcess> Processes => _processes;
+
+    /// <summary>The cluster addresses, by name.</summary>
+    public Dictionary<string, string> Addresses =>
+        _clusterPorts.Index().ToDictionary(port => $"n{port.Index}", port => $"127.0.0.1:{port.Item.Number}");
+
     /// <summary>The management API of the first voter.</summary>
     public string Url => UrlOf(_httpPorts[0]);
 
@@ -24,7 +35,7 @@ internal sealed class CliVoters(MemberBuild cli, string directory) : IAsyncDispo
     /// <summary>Starts the voters, and waits until all are ready.</summary>
     public async Task StartAsync()
     {
-        var members = string.Join(',', _clusterPorts.Select((port, index) => $"n{index}=127.0.0.1:{port.Number}"));
+        var members = string.Join(',', Addresses.Select(voter => $"{voter.Key}={voter.Value}"));
         for (var index = 0; index < Size; index++)
         {
             var name = $"n{index}";
@@ -33,7 +44,7 @@ internal sealed class CliVoters(MemberBuild cli, string directory) : IAsyncDispo
                 "serve", "--member", name, "--members", members, "--data", Path.Combine(directory, name),
                 "--http", UrlOf(_httpPorts[index]), "--anonymous",
             ];
-            _processes.Add(MemberProcess.Start(name, cli.Program, arguments));
+            _processes.Add(MemberProcess.Start(name, cli.Program, arguments, Output, Surroundings));
         }
 
         using var client = new HttpClient();
