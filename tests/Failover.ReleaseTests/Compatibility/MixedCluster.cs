@@ -29,6 +29,11 @@ internal sealed class MixedCluster : IAsyncDisposable
         .Where(output => output.Line.StartsWith("held ", StringComparison.Ordinal))
         .Select(output => HeldTime.Parse(output.Member, output.Line));
 
+    /// <summary>The folder in which each member has a data directory with its name.</summary>
+    public string Root => _directory.FullName;
+
+    public string AddressOf(string member) => $"127.0.0.1:{_ports[member].Number}";
+
     /// <summary>Starts or restarts a member. Any name other than those of the initial voters joins as a non-voting member.</summary>
     public void Start(string member, string program, params string[] arguments)
     {
@@ -138,8 +143,6 @@ internal sealed class MixedCluster : IAsyncDisposable
     private string Output => string.Join(
         '\n',
         _output.Where(output => !output.Line.StartsWith("held ", StringComparison.Ordinal)).TakeLast(100).Select(output => $"{output.Member}: {output.Line}"));
-
-    private string AddressOf(string member) => $"127.0.0.1:{_ports[member].Number}";
 
     private string AuditFile(string member) => _directory.PathOf($"{member}.jsonl");
 
