@@ -94,7 +94,7 @@ internal sealed record ElectionSnapshotDto
         Reason = Reason,
         Since = Since,
         DetectionMs = DetectionMs,
-        History = ImmutableArray.CreateRange<TermRecord, TermRecord>(History, shared.Share),
+        History = History,
         PolicyRevision = PolicyRevision,
         IsPolicySetByOperator = IsPolicySetByOperator ?? PolicyRevision > 1,
         Request = Request,

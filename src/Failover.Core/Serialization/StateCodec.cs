@@ -52,7 +52,8 @@ internal static class StateCodec
         {
             return Read(bytes);
         }
-        catch (Exception error) when (error is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
+        catch (Exception error)
+            when (error is JsonException or FormatException or NotSupportedException or ArgumentException or InvalidOperationException)
         {
             throw new InvalidDataException(
                 $"These {bytes.Length} bytes are not a {nameof(ClusterSnapshot)} that this version can read: {error.Message}", error);
@@ -68,7 +69,7 @@ internal static class StateCodec
         }
 
         var before = bytes.Slice(0, reader.BytesConsumed);
-        var elections = ReadElections(ref reader);
+        var elections = ReadElections(ref reader, new ElectionReader(bytes));
         byte[] envelope = [.. before.ToArray(), .. bytes.Slice(reader.BytesConsumed - 1).ToArray()];
         var snapshot = JsonSerializer.Deserialize(envelope, CoreJson.Default.ClusterSnapshot)!;
         CoreCodec.Complete<ClusterSnapshot, AuditRecord>(snapshot, [.. snapshot.EarlierDecisions ?? [], .. snapshot.Audit]);
@@ -80,17 +81,12 @@ internal static class StateCodec
                 "Upgrade this member first.");
     }
 
-    private static List<ElectionState> ReadElections(ref Utf8JsonReader reader)
+    private static List<ElectionState> ReadElections(ref Utf8JsonReader reader, ElectionReader electionReader)
     {
-        var shared = new SharedValues();
         List<ElectionState> elections = [];
         while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
         {
-            var election = JsonSerializer.Deserialize(ref reader, CoreJson.Default.ElectionSnapshotDto)
-                ?? throw new JsonException("An election is null.");
-            CoreCodec.Complete(election, election.Candidates);
-            CoreCodec.Complete(election, election.History);
-            elections.Add(election.ToState(shared));
+            elections.Add(electionReader.Read(ref reader));
         }
 
         return elections;

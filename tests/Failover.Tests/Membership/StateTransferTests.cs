@@ -45,7 +45,7 @@ public sealed class StateTransferTests
         // Each origin gives the Base64 text a different padding.
         foreach (var origin in new[] { "a", "ab", "abc" })
         {
-            var state = StateOf(0) with { Origin = origin };
+            var state = WithTwoTerms() with { Origin = origin };
             var bytes = CoreCodec.Encode(UpdateOf(state));
             for (var length = 1; length <= bytes.Length; length++)
             {
@@ -66,6 +66,35 @@ public sealed class StateTransferTests
     [InlineData("this is not JSON at all")]
     public void A_malformed_response_is_rejected(string text) =>
         Assert.Throws<InvalidDataException>(() => Decode(Encoding.UTF8.GetBytes(text), 16));
+
+    [Fact]
+    public void Every_property_of_a_term_is_read_and_unknown_ones_are_skipped()
+    {
+        var bytes = CoreCodec.Encode(WithTwoTerms());
+        var later = Encoding.UTF8.GetString(bytes).Replace("\"term\":", "\"new\": {\"at\":[1]}, \"term\" : ", StringComparison.Ordinal);
+
+        var state = CoreCodec.DecodeState(Encoding.UTF8.GetBytes(later));
+
+        // A property that is added to the record must also be added to ElectionReader.
+        var term = JsonSerializer.SerializeToElement(state.Elections["e0"].Last!, CoreJson.Default.TermRecord);
+        Assert.Equal(CoreJson.Default.TermRecord.Properties.Count, term.GetPropertyCount());
+        Assert.Equal(7, term.GetPropertyCount());
+        Assert.Equal(bytes, CoreCodec.Encode(state));
+    }
+
+    [Theory]
+    [InlineData("\"elections\":[", "\"elections\":[null,")]
+    [InlineData("\"history\":[", "\"history\":[null,")]
+    [InlineData("\"history\":[", "\"other\":[")]
+    [InlineData("\"term\":1,", "")]
+    [InlineData("\"term\":1,", "\"term\":1.5,")]
+    [InlineData("\"term\":1,", "\"term\":{},")]
+    public void A_malformed_history_is_rejected(string valid, string invalid)
+    {
+        var text = Encoding.UTF8.GetString(CoreCodec.Encode(WithTwoTerms())).Replace(valid, invalid, StringComparison.Ordinal);
+
+        Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeState(Encoding.UTF8.GetBytes(text)));
+    }
 
     [Fact]
     public void A_voter_encodes_only_the_frames_that_are_requested()
@@ -180,6 +209,13 @@ public sealed class StateTransferTests
     }
 
     private static ClusterState StateOf(int elections) => OldState.Create(Enumerable.Range(0, elections).Select(number => $"e{number}"));
+
+    private static ClusterState WithTwoTerms()
+    {
+        var election = Large.Elections["e0"];
+        var complete = election.History[1] with { DetectionMs = 1.5, Labels = new Dictionary<string, string> { ["history"] = "\"\u00e4" } };
+        return Large with { Elections = ElectionTable.Of([election with { History = [election.History[0], complete] }]) };
+    }
 
     private static StateUpdate UpdateOf(ClusterState state) =>
         new() { Origin = state.Origin, Index = state.Index, Snapshot = new EncodedState(state), Coordinator = "n1" };
