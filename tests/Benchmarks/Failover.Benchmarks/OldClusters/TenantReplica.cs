@@ -13,8 +13,8 @@ internal static class TenantReplica
 {
     public const string Group = "tenant";
 
-    private static int _begun;
-    private static int _ended;
+    private static int Begun;
+    private static int Ended;
 
     public static IEnumerable<string> Keys(int count) => Enumerable.Range(1, count).Select(number => $"customer-{number}");
 
@@ -41,7 +41,7 @@ internal static class TenantReplica
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (await timer.WaitForNextTickAsync())
         {
-            await Console.Out.WriteLineAsync($"services {Volatile.Read(ref _begun)} {Volatile.Read(ref _ended)}");
+            await Console.Out.WriteLineAsync($"services {Volatile.Read(ref Begun)} {Volatile.Read(ref Ended)}");
         }
     }
 
@@ -49,9 +49,9 @@ internal static class TenantReplica
     {
         protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {
-            Interlocked.Increment(ref _begun);
+            Interlocked.Increment(ref Begun);
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            Interlocked.Increment(ref _ended);
+            Interlocked.Increment(ref Ended);
         }
     }
 }
