@@ -1,5 +1,4 @@
 using System.Globalization;
-using Failover.Operations;
 
 namespace Failover.Shared;
 

@@ -198,6 +198,6 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
     private void Start(Func<Task> watch)
     {
         using var flow = ExecutionContext.SuppressFlow();
-        _ = Task.Run(watch, _disposed.Token);
+        Task.Run(watch, _disposed.Token).Discard(Logger);
     }
 }

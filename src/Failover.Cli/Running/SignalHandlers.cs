@@ -1,12 +1,14 @@
 using System.Runtime.InteropServices;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Cli.Running;
 
 /// <summary>
 /// Makes SIGHUP, which a closing terminal sends, stop the host as gracefully as SIGTERM does, and forwards the user-defined signals.
 /// </summary>
-internal sealed class SignalHandlers(IHostApplicationLifetime lifetime, GuardianKeeper guardians) : IHostedService, IDisposable
+internal sealed class SignalHandlers(IHostApplicationLifetime lifetime, GuardianKeeper guardians, ILogger<GuardianKeeper> logger)
+    : IHostedService, IDisposable
 {
     private readonly PosixSignalRegistration[] _registrations =
     [
@@ -15,7 +17,7 @@ internal sealed class SignalHandlers(IHostApplicationLifetime lifetime, Guardian
             signal.Cancel = true;
             lifetime.StopApplication();
         }),
-        .. UnixSignals.HandleForwarded(signal => _ = guardians.ForwardAsync(signal)),
+        .. UnixSignals.HandleForwarded(signal => guardians.ForwardAsync(signal).Discard(logger)),
     ];
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

@@ -1,11 +1,13 @@
 using Failover.Serialization;
 using Failover.Sessions;
+using Failover.Shared;
 using Failover.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Driver;
 
 /// <summary>The session channels by number, for the loop thread only. Each has a reader that posts messages to the inbox.</summary>
-internal sealed class ChannelTable(Inbox inbox)
+internal sealed class ChannelTable(Inbox inbox, ILogger logger)
 {
     /// <summary>The bytes that one channel may queue in the inbox. Beyond that, backpressure reaches the peer's bounded queue.</summary>
     private const int MaxWaitingBytes = 1024 * 1024;
@@ -21,7 +23,7 @@ internal sealed class ChannelTable(Inbox inbox)
     {
         var number = ++_last;
         _channels[number] = channel;
-        _ = ReadAsync(number, channel, received, closed);
+        ReadAsync(number, channel, received, closed).Discard(logger);
         return number;
     }
 

@@ -2,6 +2,7 @@ using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Operations;
 using Failover.Raft;
+using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -96,7 +97,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
             // Losing a coordinator that never accepted this session is expected, because it may have just resigned.
             var severity = Severity.OfRoutine(context.IsStopping || member == _resigned || !context.Session.IsOpen);
             logger.LostCoordinator(severity, member, reason);
-            _ = ReplaceIfCrashedAsync(member, RankAfter(member));
+            ReplaceIfCrashedAsync(member, RankAfter(member)).Discard(logger);
         }
 
         context.Session.ChannelClosed(number, now);

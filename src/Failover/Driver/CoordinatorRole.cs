@@ -5,6 +5,7 @@ using Failover.Leases;
 using Failover.Raft;
 using Failover.Serialization;
 using Failover.Sessions;
+using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -58,16 +59,16 @@ internal sealed class CoordinatorRole(
         switch (output)
         {
             case CoordinatorOutput.Propose propose:
-                _ = ProposeAsync(propose);
+                ProposeAsync(propose).Discard(logger);
                 break;
             case CoordinatorOutput.RaftRoundTrip roundTrip:
-                _ = ConfirmLeadershipAsync(roundTrip);
+                ConfirmLeadershipAsync(roundTrip).Discard(logger);
                 break;
             case CoordinatorOutput.Probe probe:
-                _ = ProbeAsync(probe);
+                ProbeAsync(probe).Discard(logger);
                 break;
             case CoordinatorOutput.ProbeAddresses request:
-                _ = ProbeAddressesAsync(request);
+                ProbeAddressesAsync(request).Discard(logger);
                 break;
             case CoordinatorOutput.Watch watch:
                 Watch(watch.Process);
@@ -76,11 +77,11 @@ internal sealed class CoordinatorRole(
                 watching.Cancel();
                 break;
             case CoordinatorOutput.StepDown stepDown:
-                _ = StepDownAsync();
+                StepDownAsync().Discard(logger);
                 logger.SteppedDown(stepDown.RaftTerm);
                 break;
             case CoordinatorOutput.EvaluatePolicy evaluation:
-                _ = EvaluatePolicyAsync(evaluation);
+                EvaluatePolicyAsync(evaluation).Discard(logger);
                 break;
             case CoordinatorOutput.Send send:
                 context.Channels.Send(send.Channel, send.Message);
@@ -114,7 +115,7 @@ internal sealed class CoordinatorRole(
     {
         var watching = new CancellationTokenSource();
         _watches.Add(process, watching);
-        _ = port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token);
+        port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token).Discard(logger);
 
         void Ended() => context.Inbox.Post(now => _coordinator.WatchEnded(process, now));
     }

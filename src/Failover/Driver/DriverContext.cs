@@ -10,8 +10,11 @@ namespace Failover.Driver;
 /// <summary>The core and the state that all parts of the driver share. It needs no I/O, so it exists before the host starts.</summary>
 internal sealed class DriverContext
 {
-    public DriverContext(DriverSettings settings, ClusterFeed feed, HostStart start, TimeProvider timeProvider)
+    private readonly ILogger _logger;
+
+    public DriverContext(DriverSettings settings, ClusterFeed feed, HostStart start, TimeProvider timeProvider, ILogger logger)
     {
+        _logger = logger;
         (Settings, Feed, TimeProvider) = (settings, feed, timeProvider);
         Calls = new ApplicationCalls(this, settings, feed, start);
         Candidacies = new CandidacyCalls(this);
@@ -70,7 +73,7 @@ internal sealed class DriverContext
         IsStopping = false;
         Feed.Failure = null;
         Inbox = new Inbox(TimeProvider);
-        Channels = new ChannelTable(Inbox);
+        Channels = new ChannelTable(Inbox, _logger);
         Session = new MemberSession(Settings.Session);
         Coordinator = new Coordinator(Settings.Coordinator);
     }

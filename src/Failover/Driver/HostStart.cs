@@ -1,4 +1,5 @@
 using Failover.Diagnostics;
+using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Driver;
@@ -108,7 +109,7 @@ internal sealed class HostStart
             _isWatched = true;
         }
 
-        _ = WarnAsync(what);
+        WarnAsync(what).Discard(_logger);
     }
 
     private async Task WarnAsync(string what)

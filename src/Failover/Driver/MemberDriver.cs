@@ -119,8 +119,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _loop = new DriverLoop(_context, _notifier, _sessionRole, role, _entrySizer);
         _thread = new Thread(() => _loop.Run(Fail)) { Name = $"Failover {_context.Self}", IsBackground = true };
         _thread.Start();
-        _ = role.AcceptAsync();
-        _ = WatchListenerAsync();
+        role.AcceptAsync().Discard(_logger);
+        WatchListenerAsync().Discard(_logger);
     }
 
     /// <summary>Passes on the application's joins and leaves from now on. Call it once the start can no longer fail.</summary>

@@ -42,7 +42,7 @@ internal sealed class RequestReporter(DriverContext context, ILogger logger)
     {
         if (_planned.Count > 0)
         {
-            _ = WarnIfStillOpenAsync([.. _planned]);
+            WarnIfStillOpenAsync([.. _planned]).Discard(logger);
             _planned.Clear();
         }
     }

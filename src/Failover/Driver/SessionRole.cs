@@ -2,6 +2,7 @@ using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Leases;
 using Failover.Sessions;
+using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Driver;
@@ -32,7 +33,7 @@ internal sealed class SessionRole(
         switch (output)
         {
             case SessionOutput.Connect connect:
-                _ = link.ConnectAsync(connect.Member);
+                link.ConnectAsync(connect.Member).Discard(logger);
                 break;
             case SessionOutput.Send send:
                 Send(send);
@@ -67,10 +68,10 @@ internal sealed class SessionRole(
                 context.Calls.OnExplained(explained.Key, explained.Explanation);
                 break;
             case SessionOutput.Probe probe:
-                _ = link.ProbeAsync(probe.Member, probe.EndPoint);
+                link.ProbeAsync(probe.Member, probe.EndPoint).Discard(logger);
                 break;
             case SessionOutput.EvaluatePolicy evaluation:
-                _ = EvaluatePolicyAsync(evaluation);
+                EvaluatePolicyAsync(evaluation).Discard(logger);
                 break;
             case SessionOutput.CoordinatorSteppedDown steppedDown:
                 link.OnCoordinatorSteppedDown(steppedDown.Member, steppedDown.RaftTerm);

@@ -7,6 +7,7 @@ using Failover.Following;
 using Failover.Leases;
 using Failover.Membership;
 using Failover.Raft;
+using Failover.Shared;
 using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -134,7 +135,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             await _log.StartAsync(cancellationToken).ConfigureAwait(false);
             if (_voter is not null)
             {
-                _ = _voter.States.RunAsync(_port.AcceptedState);
+                _voter.States.RunAsync(_port.AcceptedState).Discard(Logger(LogCategories.MemberRuntime));
                 _formerVoterProbes = _voter.FormerVoters.Start(Logger(LogCategories.MemberRuntime));
                 _metrics.LogSize = () => DiskSpace.Used(_settings.DataDirectory);
             }
@@ -236,7 +237,10 @@ internal sealed class MemberRuntime : IAsyncDisposable
         return new VoterParts(
             log,
             disk,
-            new StateServer(recent, _feed, _voters, history, _timeProvider) { FindUnreachable = _addresses.FindUnreachableAsync },
+            new StateServer(recent, _feed, _voters, history, _timeProvider, Logger(LogCategories.MemberRuntime))
+            {
+                FindUnreachable = _addresses.FindUnreachableAsync,
+            },
             new VoterLocator(_voters, _port, _network, _feed, _timeProvider, Logger(LogCategories.MemberRuntime)),
             new FormerVoterProbe(recoveries, _voters, _port.ConnectStateAsync, _timeProvider),
             _settings.Tls is null ? null : new FormerHostFile(_settings.DataDirectory, _voters),

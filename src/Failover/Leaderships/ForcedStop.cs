@@ -1,5 +1,6 @@
 using Failover.Diagnostics;
 using Failover.Leases;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -36,7 +37,7 @@ internal sealed class ForcedStop(
         var returned = new TaskCompletionSource();
 
         // Started before the call, which may block until its token is cancelled.
-        _ = CancelWhenLateAsync(forced, returned.Task, run);
+        CancelWhenLateAsync(forced, returned.Task, run).Discard(_logger);
         try
         {
             await stop(forced.Token).ConfigureAwait(false);

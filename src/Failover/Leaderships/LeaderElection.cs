@@ -264,7 +264,7 @@ internal sealed class LeaderElection(
             _releasedTerm = term;
             var leadership = _leadership?.Term == term ? _leadership : null;
             leadership?.RequestStop();
-            _ = Task.Run(() => ReleaseAsync(term, leadership, reason));
+            Task.Run(() => ReleaseAsync(term, leadership, reason)).Discard(logger);
         }
     }
 
@@ -275,7 +275,7 @@ internal sealed class LeaderElection(
         {
             var leadership = _leadership?.Term == term ? _leadership : null;
             End(leadership, reason);
-            _ = ReportStoppedAsync(term, leadership);
+            ReportStoppedAsync(term, leadership).Discard(logger);
         }
     }
 

@@ -4,6 +4,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Raft;
+using Failover.Shared;
 using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -170,7 +171,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         if (_voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
             && Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
         {
-            _ = CatchUpAsync(address);
+            CatchUpAsync(address).Discard(_logger);
         }
     }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Threading.Channels;
 using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -126,7 +127,7 @@ internal sealed class ClusterPort : IClusterPort
             NewerVoterSetSeen = NewerVoterSetSeen,
         };
         _logger.Listening(_options.Self, listener.EndPoint, _options.Process);
-        _ = ForwardFailureAsync(_listener.Failed);
+        ForwardFailureAsync(_listener.Failed).Discard(_logger);
     }
 
     public async Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>

@@ -2,6 +2,7 @@ using Failover.Driver;
 using Failover.Serialization;
 using Failover.Sessions;
 using Failover.Transport;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Driver;
 
@@ -15,7 +16,7 @@ public sealed class ChannelTableTests
         var inbox = new Inbox(TimeProvider.System);
         var channel = new EagerChannel(Messages);
         var (received, closed) = (0, false);
-        new ChannelTable(inbox).Add(channel, (_, _, _) => received++, (_, _, _, _) => closed = true);
+        new ChannelTable(inbox, NullLogger.Instance).Add(channel, (_, _, _) => received++, (_, _, _, _) => closed = true);
 
         // The loop is busy, so inputs are read but not completed. The one extra input is either the backpressure wait or the end of the
         // channel.
@@ -45,7 +46,8 @@ public sealed class ChannelTableTests
         var inbox = new Inbox(TimeProvider.System);
         var (received, waits) = (0, 0);
         using var finished = new ManualResetEventSlim();
-        new ChannelTable(inbox).Add(new EagerChannel(Messages) { AfterEach = HandleInputs }, (_, _, _) => received++, (_, _, _, _) => { });
+        new ChannelTable(inbox, NullLogger.Instance)
+            .Add(new EagerChannel(Messages) { AfterEach = HandleInputs }, (_, _, _) => received++, (_, _, _, _) => { });
 
         Assert.True(finished.Wait(Eventually.Limit, TestContext.Current.CancellationToken));
         Assert.Equal(0, waits);

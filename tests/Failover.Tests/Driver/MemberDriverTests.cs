@@ -248,7 +248,8 @@ public sealed class MemberDriverTests
                     new CoordinatorSettings { Self = "a", Members = members, Timing = Timing.Default }),
                 new ClusterFeed(),
                 new HostStart(new HostOwner(), time, NullLogger.Instance),
-                time);
+                time,
+                NullLogger.Instance);
             Driver = new MemberDriver(
                 Context,
                 Machine,

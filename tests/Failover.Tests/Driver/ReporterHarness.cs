@@ -30,7 +30,7 @@ internal sealed class ReporterHarness : IDisposable
         };
         var coordinator = new CoordinatorSettings { Self = "n1", Members = isVoter ? ["n1", "n2"] : ["n2"], Timing = Timing.Default };
         var start = new HostStart(new HostOwner(), _time, NullLogger.Instance);
-        Context = new DriverContext(new DriverSettings(member, coordinator), new ClusterFeed(), start, _time);
+        Context = new DriverContext(new DriverSettings(member, coordinator), new ClusterFeed(), start, _time, NullLogger.Instance);
         _reporter = new ClusterEventReporter(Context, election => election == "e0", _metrics, _logs, _logs);
     }
 

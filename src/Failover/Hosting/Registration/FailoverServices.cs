@@ -118,7 +118,8 @@ internal static class FailoverServices
             provider.GetRequiredService<DriverSettings>(),
             provider.GetRequiredService<ClusterFeed>(),
             provider.GetRequiredService<HostStart>(),
-            LeaseClock(provider)));
+            LeaseClock(provider),
+            Logger(provider, LogCategories.MemberDriver)));
         services.AddSingleton<IMemberDriver>(provider => provider.GetRequiredService<DriverContext>().Calls);
         services.AddSingleton(CreateMetrics);
         services.AddSingleton(provider => new LeaseWatchdog(

@@ -2,13 +2,15 @@ using System.Threading.Channels;
 using Failover.Configuration;
 using Failover.Following;
 using Failover.Serialization;
+using Failover.Shared;
 using Failover.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Membership;
 
 /// <summary>Sends committed entries to non-voting members as soon as they are applied locally.</summary>
 internal sealed class StateServer(
-    RecentEntries recent, ClusterFeed feed, CurrentVoters voters, HistoryGuard history, TimeProvider timeProvider)
+    RecentEntries recent, ClusterFeed feed, CurrentVoters voters, HistoryGuard history, TimeProvider timeProvider, ILogger logger)
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
 
@@ -20,7 +22,7 @@ internal sealed class StateServer(
     {
         await foreach (var channel in channels.ReadAllAsync().ConfigureAwait(false))
         {
-            _ = ServeAsync(channel);
+            ServeAsync(channel).Discard(logger);
         }
     }
 

@@ -290,7 +290,7 @@ internal sealed class RaftLog : IReplicatedLog
             _settings.Members.Select(each => new RaftMember(each.Key, each.Value, node, links.GetValueOrDefault(each.Key), _logger)),
             token)
             .ConfigureAwait(false);
-        Add(new RaftServer(_port, node, inbound));
+        Add(new RaftServer(_port, node, inbound, _logger));
         heartbeats.Wake();
         var health = new RaftHealth(
             node, storage, _settings, voters, _backoff, links, inbound, _observer.ProbeThreadPool, _failure.Report, _logger, _time);

@@ -4,6 +4,7 @@ using System.Text;
 using DotNext.IO;
 using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Shared;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Raft;
@@ -304,7 +305,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         _sending = sending;
         if (!await link.IsInTimeAsync(sending).ConfigureAwait(false))
         {
-            _ = BeginRoundAfterAsync(sending);
+            BeginRoundAfterAsync(sending).Discard(logger);
             return skipped;
         }
 

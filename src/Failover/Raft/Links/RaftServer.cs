@@ -1,7 +1,9 @@
 using System.Buffers;
 using System.Collections.Concurrent;
 using Failover.Serialization;
+using Failover.Shared;
 using Failover.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Raft;
 
@@ -16,12 +18,14 @@ internal sealed class RaftServer : IAsyncDisposable
 
     private readonly RaftNode _node;
     private readonly InboundChannels _inbound;
+    private readonly ILogger _logger;
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<Task, bool> _work = new();
     private readonly Task _accepting;
 
-    public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound)
+    public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound, ILogger logger)
     {
+        _logger = logger;
         _inbound = inbound;
         _node = node;
         _accepting = AcceptAsync(port);
@@ -53,6 +57,7 @@ internal sealed class RaftServer : IAsyncDisposable
     private void Track(Task work)
     {
         _work[work] = true;
+        work.Discard(_logger);
         _ = work.ContinueWith(
             done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
             TaskScheduler.Default);
