@@ -19,7 +19,7 @@ internal static partial class SessionLog
 
     [LoggerMessage(2005, LogLevel.Warning,
         "This member has an alert receiver, but coordinator {Coordinator} has none. Only the coordinator reports elections and voters, " +
-        "so the receiver is notified of nothing but a lost majority. Set Failover:Alerts on every voter.")]
+        "so the receiver misses those notifications. Set Failover:Alerts on every voter.")]
     public static partial void CoordinatorLacksAlertReceiver(this ILogger logger, string coordinator);
 
     [LoggerMessage(EventId = 2100, Message = "This member is the coordinator in Raft term {RaftTerm}.")]

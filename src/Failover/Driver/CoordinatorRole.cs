@@ -186,9 +186,10 @@ internal sealed class CoordinatorRole(
         {
             isConfirmed = await log.ConfirmLeadershipAsync(roundTrip.RaftTerm, roundTrip.IsUrgent, timeout.Token).ConfigureAwait(false);
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // Any failure counts as not confirmed. Once the coordinator is notified, the next renewal retries.
+            logger.LogIfUnexpected(error);
         }
 
         context.Inbox.Post(now =>

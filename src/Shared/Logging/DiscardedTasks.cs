@@ -18,5 +18,5 @@ internal static partial class DiscardedTasks
     }
 
     [LoggerMessage(1423, LogLevel.Error, "The background operation '{Operation}' failed unexpectedly.")]
-    private static partial void TaskFailed(ILogger logger, Exception error, string operation);
+    public static partial void TaskFailed(ILogger logger, Exception error, string operation);
 }

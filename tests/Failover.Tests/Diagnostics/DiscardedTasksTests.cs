@@ -1,3 +1,4 @@
+using Failover.Raft;
 using Failover.Shared;
 
 namespace Failover.Tests.Diagnostics;
@@ -18,5 +19,17 @@ public sealed class DiscardedTasksTests
 
         await log.WaitForAsync(1423, "transfer.Task");
         Assert.Single(log.Entries);
+    }
+
+    [Fact]
+    public async Task A_background_flush_logs_only_an_unexpected_failure()
+    {
+        using var log = new LogRecorder();
+
+        await LogFlusher.RunInBackgroundAsync(() => throw new ObjectDisposedException("log"), log);
+        Assert.Empty(log.Entries);
+
+        await LogFlusher.RunInBackgroundAsync(() => throw new InsufficientMemoryException(), log);
+        Assert.Single(log.Of(1423));
     }
 }

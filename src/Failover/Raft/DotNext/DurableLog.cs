@@ -5,6 +5,8 @@ using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 using DotNext.Threading;
 using Failover.Diagnostics;
 using Failover.Storage;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Raft;
 
@@ -51,6 +53,9 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         _flusher = new LogFlusher(directory, this, _hardState, freeSpace, fail);
         DiskFlush.Directory(directory.RaftPath);
     }
+
+    /// <summary>Receives the unexpected failures of background flushes and commits.</summary>
+    public ILogger Logger { get; set; } = NullLogger.Instance;
 
     /// <summary>Called after each commit, on a coordinator or a follower. Must not block or throw.</summary>
     public Action? Committed { get; set; }
@@ -146,7 +151,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>
     /// Flushes the log up to the index, concurrently with replication. A commit waits for the flush. Failures are reported as fatal.
     /// </summary>
-    public Task FlushInBackgroundAsync(long index) => LogFlusher.RunInBackgroundAsync(() => _flusher.EnsureDurableAsync(index));
+    public Task FlushInBackgroundAsync(long index) => LogFlusher.RunInBackgroundAsync(() => _flusher.EnsureDurableAsync(index), Logger);
 
     /// <summary>
     /// Commits and applies the whole log, even if no other member has it. Only for recovery, before the member joins the cluster.
@@ -175,7 +180,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         if (progress.SetMatchIndex(member, lastIndex))
         {
-            _ = LogFlusher.RunInBackgroundAsync(() => CommitRequestedAsync(progress));
+            _ = LogFlusher.RunInBackgroundAsync(() => CommitRequestedAsync(progress), Logger);
         }
     }
 

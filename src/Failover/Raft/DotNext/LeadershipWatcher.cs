@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using DotNext.Net.Cluster.Consensus.Raft;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Raft;
 
@@ -9,6 +10,7 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
     private readonly RaftNode _node;
     private readonly IReplicatedLogObserver _observer;
     private readonly string _self;
+    private readonly ILogger _logger;
     private readonly Channel<Notice> _notices = Channel.CreateUnbounded<Notice>(new UnboundedChannelOptions { SingleReader = true });
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task _loop;
@@ -17,8 +19,9 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
     private string? _coordinator;
     private long _changes;
 
-    public LeadershipWatcher(RaftNode node, string self, IReplicatedLogObserver observer, FatalError failure)
+    public LeadershipWatcher(RaftNode node, string self, IReplicatedLogObserver observer, FatalError failure, ILogger logger)
     {
+        _logger = logger;
         _node = node;
         _observer = observer;
         _self = self;
@@ -115,9 +118,10 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
             var ended = await _node.WaitForLeadershipAsync(_stopping.Token).ConfigureAwait(false);
             _notices.Writer.TryWrite(new Notice.Ready(change, new RaftLeadership(raftTerm, ended)));
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // The leadership or the node has ended, which LeaderChanged or the health check reports.
+            _logger.LogIfUnexpected(error);
         }
     }
 

@@ -2,6 +2,7 @@ using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 using DotNext.Threading;
 using Failover.Diagnostics;
 using Failover.Storage;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Raft;
 
@@ -33,16 +34,17 @@ internal sealed class LogFlusher(
     public long DurableIndex => directory.Progress.Current.LastIndex;
 
     /// <summary>Runs a flush or commit that nobody awaits.</summary>
-    public static async Task RunInBackgroundAsync(Func<ValueTask> work)
+    public static async Task RunInBackgroundAsync(Func<ValueTask> work, ILogger logger)
     {
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
             await work().ConfigureAwait(false);
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // Already reported at its source, or the log is closing.
+            logger.LogIfUnexpected(error);
         }
     }
 

@@ -252,6 +252,7 @@ internal sealed class RaftLog : IReplicatedLog
 
         var voters = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
         var queued = Add(new QueuedLogger(_logger, _time));
+        storage.Logger = _logger;
         var timer = new ElectionTimer(_settings.Timing, _backoff, () => storage.FlushTime, _time)
         {
             MayHaveSlowerLeader = () => _observer.MayHaveSlowerCoordinator,
@@ -271,7 +272,7 @@ internal sealed class RaftLog : IReplicatedLog
             AuditTrail = storage,
         };
 
-        var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure));
+        var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer, _failure, _logger));
         Add(new NodeDisposal(node));
         var (driver, disk) = (Watch(() => _observer.BusySince), Watch(() => storage.WritingSince));
 

@@ -21,6 +21,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     private readonly Func<bool> _mayCampaign;
     private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
     private readonly TimeProvider _time;
+    private readonly ILogger _logger;
 
     public RaftNode(
         VoterSet voters,
@@ -42,6 +43,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         _mayCampaign = mayCampaign;
         _time = time;
         Trace = trace;
+        _logger = logger;
         Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
         IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
         Campaigns = new CampaignRunner(this, voters, timer, new VoteCollector(voters, links, timer, terms, trace), time);
@@ -219,15 +221,16 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             _ = ObserveAsync(ForceReplicationAsync());
         }
 
-        static async Task ObserveAsync(ValueTask round)
+        async Task ObserveAsync(ValueTask round)
         {
             try
             {
                 await round.ConfigureAwait(false);
             }
-            catch (Exception)
+            catch (Exception error)
             {
                 // The leadership has ended.
+                _logger.LogIfUnexpected(error);
             }
         }
     }
@@ -311,9 +314,10 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
                 await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
             }
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // The node is being closed, or has failed, which RaftHealth reports.
+            _logger.LogIfUnexpected(error);
         }
     }
 

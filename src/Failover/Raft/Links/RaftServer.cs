@@ -129,9 +129,10 @@ internal sealed class RaftServer : IAsyncDisposable
         {
             await _node.HandleAsync(channel.Remote.Member, request).ConfigureAwait(false);
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // The next heartbeat repeats the commit index.
+            _logger.LogIfUnexpected(error);
         }
     }
 
@@ -144,10 +145,11 @@ internal sealed class RaftServer : IAsyncDisposable
             var response = await _node.HandleAsync(channel.Remote.Member, request).ConfigureAwait(false);
             channel.TrySend(RaftFrame.EncodeResponse(number, response));
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // The request was rejected, or the log has failed; both are already reported. Close the channel, because silence would look
             // like a slow disk.
+            _logger.LogIfUnexpected(error);
             _ = channel.DisposeAsync().AsTask();
         }
         finally

@@ -185,9 +185,10 @@ internal sealed class HeartbeatLoop(
                 logger.Post(LogLevel.Warning, (log, _) => log.ResignedWhileStarved());
             }
         }
-        catch (Exception)
+        catch (Exception error)
         {
             // The node is being closed, or has failed, which RaftHealth reports.
+            logger.Post(LogLevel.Error, (log, _) => log.LogIfUnexpected(error));
         }
     }
 }
