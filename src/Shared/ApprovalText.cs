@@ -18,7 +18,7 @@ internal static class ApprovalText
     /// <summary>Counts the approvals of each candidate. The candidate is omitted if all approvals are for the proposed one.</summary>
     public static string Progress(PromotionRequest request)
     {
-        if (request.Approvals.All(approval => approval.Candidate == request.Candidate?.Member))
+        if (ApprovesOnlyProposed(request))
         {
             return Progress(CountOf(request), request.ApprovalsNeeded, [.. ApproversOf(request)]);
         }
@@ -46,13 +46,14 @@ internal static class ApprovalText
             return "";
         }
 
-        var variants = requests.OrderByDescending(CountOf).CountBy(Progress).ToArray();
+        var variants = requests.OrderByDescending(CountOf).GroupBy(Progress).ToArray();
         if (variants is [var only])
         {
             return $" ({only.Key})";
         }
 
-        var named = variants.Take(MaxVariants).Select(variant => $"{Figure(variant.Value)} with {variant.Key}");
+        var named = variants.Take(MaxVariants)
+            .Select(variant => $"{Figure(variant.Count())} {(ApprovesOnlyProposed(variant.First()) ? "with" : "in which")} {variant.Key}");
         return $" ({string.Join("; ", named)}{(variants.Length > MaxVariants ? "; …" : "")})";
     }
 
@@ -112,6 +113,9 @@ internal static class ApprovalText
             .Concat(status.PendingPlans.Select(Describe))
             .Concat(PolicyText.DescribePending(status.Elections));
     }
+
+    private static bool ApprovesOnlyProposed(PromotionRequest request) =>
+        request.Approvals.All(approval => approval.Candidate == request.Candidate?.Member);
 
     private static string Describe(PendingPlan plan)
     {

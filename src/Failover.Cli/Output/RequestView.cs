@@ -193,6 +193,7 @@ internal static class RequestView
                     $"{Words.Number(evidence.Quorum)} are needed; ",
             evidence.QuorumMargin > 0 ? $"{Words.Number(evidence.QuorumMargin)} more can fail" : Piece.Warning("no more can fail"));
         printer.Line();
+        printer.Line("candidates as of this revision; 'failover explain' shows the current ones");
         ElectionView.Candidates(printer, evidence.Candidates, passedOver);
         if (evidence.RecentPromotions.Count > 0)
         {

@@ -280,6 +280,16 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    public void Explain_counts_an_approval_of_a_candidate_that_was_not_proposed()
+    {
+        var coordinator = Crashed(Approved(2));
+
+        coordinator.Execute(new OperatorCommand.Approve("e", 1, 1, "c", false, Operator("ann", "k")));
+
+        Assert.Contains("is waiting for 1 more approval:", Explain(coordinator, "e")!.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Explain_reports_the_cause_of_a_vacancy_and_why_each_candidate_is_not_promoted()
     {
         var coordinator = Crashed(Approved(2));

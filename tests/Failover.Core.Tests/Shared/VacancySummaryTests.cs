@@ -149,6 +149,7 @@ public sealed class VacancySummaryTests
     [InlineData("", "", "0 of 2 approvals")]
     [InlineData("ann:b", "ann:b", "1 of 2 approvals, by ann")]
     [InlineData("", "ann:b", "1 with 1 of 2 approvals, by ann; 1 with 0 of 2 approvals")]
+    [InlineData("", "ann:c", "1 in which c has 1 of 2 approvals, by ann; 1 with 0 of 2 approvals")]
     [InlineData("ann:b bob:c", "ann:b bob:c", "b has 1 of 2 approvals, by ann; c has 1 of 2 approvals, by bob")]
     public void Requests_that_need_several_approvals_show_their_count_and_approvers(string first, string second, string expected)
     {

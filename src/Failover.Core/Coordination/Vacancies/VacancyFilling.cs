@@ -310,7 +310,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             return;
         }
 
-        var given = request.Candidate is { Member: var proposed } ? ApprovalRules.ApprovalsOf(request, proposed) : 0;
+        var given = ApprovalChoice.Offered(request) is { } offered ? ApprovalRules.ApprovalsOf(request, offered) : 0;
         var missing = CountText.Of(request.ApprovalsNeeded - given, "more approval");
         _waiting[election.Name] = $"request {request.Number} is waiting for {missing}: {request.Why}";
         if (election.Policy.RequestTimeoutMs is { } timeout && request is { IsEscalated: false, IsTimedOut: false }

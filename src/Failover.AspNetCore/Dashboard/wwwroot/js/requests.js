@@ -47,7 +47,7 @@ export function requestCard(election) {
           pair('Opened', [h('time', { datetime: request.openedAt }, timeOf(request.openedAt)), `, ${ago(request.openedAt)}`])),
         list('Approvals', request.approvals.map(approval))),
       h('div', null,
-        h('h3', { class: 'caption' }, 'Candidates'),
+        h('h3', { class: 'caption' }, 'Candidates as of this revision'),
         candidateTable(evidence.candidates, true, election.passedOver)),
       h('div', null, list('Probes of the old leader’s address', sightings(evidence))),
       h('div', null, list('Recent promotions', evidence.recentPromotions.toReversed().map(promotion)))),
