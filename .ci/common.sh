@@ -4,7 +4,11 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
 
 export CI=true DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
-export FAILOVER_TEST_CI=${FAILOVER_TEST_CI:-1} FAILOVER_TEST_PACKAGES=${FAILOVER_TEST_PACKAGES:-1}
+export FAILOVER_TEST_LEVEL=${FAILOVER_TEST_LEVEL:-ci}
+if [[ ! ${FAILOVER_TEST_LEVEL,,} =~ ^(ci|long)$ ]]; then
+  echo "FAILOVER_TEST_LEVEL is '$FAILOVER_TEST_LEVEL'. Set it to 'ci' or 'long', or leave it unset." >&2
+  exit 2
+fi
 
 status=0
 wine_passed=0 wine_failed=0 wine_skipped=0

@@ -23,7 +23,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     env:
-      FAILOVER_TEST_CI: "1"
+      FAILOVER_TEST_LEVEL: ci
       DOTNET_NOLOGO: "1"
       DOTNET_CLI_TELEMETRY_OPTOUT: "1"
     steps:
@@ -42,4 +42,4 @@ jobs:
         run: dotnet run -c Release --project samples/Demo
       - name: Tests
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --max-parallel-test-modules 2 -p:RunAnalyzers=false
+        run: dotnet test -c Release --max-parallel-test-modules 2 -p:RunAnalyzers=false --filter-not-trait Category=ExtraBuilds

@@ -126,7 +126,7 @@ public sealed class BulkTests(Chromium chromium)
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Many_elections_can_be_drilled_resigned_rejected_and_promoted()
     {
         chromium.Require();
@@ -164,7 +164,7 @@ public sealed class BulkTests(Chromium chromium)
         }
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Balance_and_drain_approve_their_handovers_only_on_request()
     {
         chromium.Require();
@@ -197,7 +197,7 @@ public sealed class BulkTests(Chromium chromium)
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_drain_that_awaits_its_second_approval_and_a_policy_with_fewer_approvals_are_pointed_out()
     {
         chromium.Require();
@@ -238,7 +238,7 @@ public sealed class BulkTests(Chromium chromium)
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_bulk_approval_skips_a_request_that_was_revised_after_it_was_listed()
     {
         chromium.Require();

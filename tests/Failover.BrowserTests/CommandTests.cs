@@ -19,7 +19,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [MoreFact]
+    [LongFact]
     public async Task Hand_over()
     {
         var leader = await _cluster.LeaderAsync();
@@ -46,7 +46,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Promote_is_rejected_while_there_is_a_leader_unless_forced()
     {
         var leader = await _cluster.LeaderAsync();
@@ -74,7 +74,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await _cluster.ActAsync(candidate, "elections/dispatcher/hand-over", new { });
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Drain_and_undrain()
     {
         var leader = await _cluster.LeaderAsync();
@@ -107,7 +107,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         Assert.Equal(leader, await _cluster.LeaderAsync());
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_pause_prevents_promotion_and_a_second_pause_is_rejected()
     {
         var leader = await _cluster.LeaderAsync();
@@ -139,7 +139,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         Assert.True(await OperatorPage.NumberAsync(page.Audit("resumed")) < await OperatorPage.NumberAsync(page.Audit("promoted")));
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_late_response_does_not_affect_the_next_dialog()
     {
         await using var view = await OpenAsync("n1");
@@ -163,7 +163,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await Expect(page.Dialog.Locator("input[name=reason]")).ToHaveValueAsync("it is slow");
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Drill()
     {
         // Exclude the coordinator: as the leader it would transfer coordination, and the gaps would not be measured.
@@ -199,7 +199,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await Expect(page.Response).Not.ToContainTextAsync("Nothing was done");
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_two_approval_policy_does_not_count_one_operator_twice()
     {
         await using var view = await OpenAsync("n1");

@@ -23,7 +23,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     public Task Killing_the_leader_shows_the_result_of_each_cluster_and_adds_a_row() =>
         An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "was killed", true);
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [InlineData("hang-leader", "Freeze the leader", "frozen", "was frozen", true)]
     [InlineData("cut-leader", "Partition the leader", "partitioned", "was partitioned from the other members", true)]
     [InlineData("flap-leader", "Cause flapping", "partitioned", "was partitioned from the other members", true)]
@@ -56,7 +56,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         view.AssertNoFault();
     }
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [InlineData("hang-writing", 5, "while holding the database lock")]
     [InlineData("lossy-links", 2, "loses 15 % of its packets")]
     [InlineData("slow-links", 2, "has 15 ms of added latency")]
@@ -74,7 +74,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await CheckNothingLostAsync();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Without_phones_the_teacher_enters_the_predicted_times()
     {
         await using var view = await chromium.OpenAsync(1280, height: 800);
@@ -89,7 +89,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await page.SettleAsync();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Invalid_requests_are_rejected_and_starting_over_clears_the_results()
     {
         await using var view = await chromium.OpenAsync();

@@ -31,7 +31,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [MoreFact]
+    [LongFact]
     public async Task A_rejected_candidate_is_not_proposed_again_and_the_next_one_is()
     {
         await using var view = await OpenAsync(_candidates[0]);
@@ -78,7 +78,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await Expect(page.Election).ToContainTextAsync($"{second} leads");
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task One_of_two_concurrent_approvals_wins_and_the_other_shows_the_leader()
     {
         await using var one = await OpenAsync(_candidates[0]);

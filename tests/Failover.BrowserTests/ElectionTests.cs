@@ -29,7 +29,7 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
     [CiFact]
     public Task The_replay_after_a_freeze_agrees_with_the_logs_of_the_members() => CheckReplayAsync("hang-coordinator", "Pre-vote");
 
-    [MoreFact]
+    [LongFact]
     public Task The_replay_after_a_crash_agrees_with_the_logs_of_the_members() => CheckReplayAsync("kill-coordinator", "Detection");
 
     [CiFact]
@@ -61,7 +61,7 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
         _view.AssertClean();
     }
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [InlineData("hang-leader")]
     [InlineData("cut-leader")]
     public async Task The_lease_counts_down_before_a_successor_is_promoted(string fault)

@@ -48,7 +48,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_late_decision_shows_what_happened()
     {
         var leader = await _cluster.LeaderAsync();
@@ -113,7 +113,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_page_switches_to_another_member_when_its_member_hangs()
     {
         await using var view = await chromium.OpenAsync();
@@ -127,7 +127,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_page_keeps_its_member_when_offline_or_after_a_late_response()
     {
         await using var view = await chromium.OpenAsync();
@@ -168,7 +168,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_command_without_a_response_is_retried_once_with_the_same_key()
     {
         await using var view = await chromium.OpenAsync();

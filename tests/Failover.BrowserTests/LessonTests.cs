@@ -54,7 +54,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
     }
 
     /// <summary>Also records the snapshots that <see cref="LessonPageTests"/> replays: see <see cref="RecordedLesson"/>.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task Run_and_Next_lead_a_full_room_through_the_lesson()
     {
         await _class.JoinAsync(comparison.Phones.Code, count: 100);
@@ -71,7 +71,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
     }
 
     /// <summary>The control for the CPU usage that the test with a full room prints.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task Run_and_Next_lead_two_phones_through_the_lesson()
     {
         await PlayPathAsync();
@@ -79,7 +79,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         Assert.Empty(_problems);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_class_that_rejects_every_candidate_promotes_one_or_starts_over()
     {
         var choice = _page.Page.Locator(".request.seat");
@@ -97,7 +97,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         _projector.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_votes_already_cast_decide_when_the_other_phones_leave()
     {
         await _page.RunAsync("hang-leader", 60);
@@ -111,7 +111,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.SettleAsync();
     }
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [InlineData("kill-leader", "The leader had crashed", "Right: it had crashed")]
     [InlineData("hang-leader", "The leader was frozen", "Wrong: back within 30 s")]
     [InlineData("cut-leader", "The leader was partitioned", "Wrong: back within 30 s")]

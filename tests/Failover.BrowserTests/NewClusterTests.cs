@@ -6,7 +6,7 @@ namespace Failover.BrowserTests;
 /// <summary>Reinitializes a cluster. The cluster is not shared, because its old records and tasks would mislead later tests.</summary>
 public sealed class NewClusterTests(Chromium chromium)
 {
-    [MoreFact]
+    [LongFact]
     public async Task A_reinitialized_cluster_is_shown_without_the_old_audit_trail()
     {
         chromium.Require();

@@ -18,7 +18,7 @@ public sealed class ResignationTests(Chromium chromium) : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
-    [MoreFact]
+    [LongFact]
     public async Task Resign()
     {
         var leader = await _cluster.LeaderAsync();

@@ -13,7 +13,7 @@ public sealed class ScaleTests(Chromium chromium)
 {
     private const int MaxIdleBytesPerSecond = 3_000;
 
-    [MoreFact]
+    [LongFact]
     public async Task One_election_on_three_members()
     {
         chromium.Require();
@@ -50,7 +50,7 @@ public sealed class ScaleTests(Chromium chromium)
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_thousand_elections_on_thirty_members()
     {
         chromium.Require();
@@ -95,7 +95,7 @@ public sealed class ScaleTests(Chromium chromium)
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task An_abandoned_election_is_removed_after_a_warning()
     {
         chromium.Require();
@@ -125,7 +125,7 @@ public sealed class ScaleTests(Chromium chromium)
         view.AssertNoFault();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_partition_set_is_one_row_that_can_be_expanded_and_removed()
     {
         chromium.Require();

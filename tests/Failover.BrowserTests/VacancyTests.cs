@@ -19,7 +19,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [MoreFact]
+    [LongFact]
     public async Task The_page_warns_before_a_drain_causes_a_vacancy_and_shows_it_afterwards()
     {
         var leader = await _cluster.LeaderAsync();
@@ -77,7 +77,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_vacancy_without_a_proposed_candidate_is_highlighted_and_offers_a_fix()
     {
         var leader = await _cluster.LeaderAsync();
@@ -99,7 +99,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         view.AssertClean();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Without_a_majority_the_page_shows_no_leader_and_lists_the_members_to_start()
     {
         var leader = await _cluster.LeaderAsync();

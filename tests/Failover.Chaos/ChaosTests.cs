@@ -24,7 +24,7 @@ public sealed class ChaosTests(ITestOutputHelper output)
         }
 
         var shared = string.Join(", ", OnSharedCluster);
-        return OptIn.IsSet(OptIn.Ci) ? [shared, .. OnDedicatedClusters.Select(group => $"{group}")] : [shared];
+        return TestRun.Includes(TestLevel.Ci) ? [shared, .. OnDedicatedClusters.Select(group => $"{group}")] : [shared];
     }
 
     [Theory]

@@ -14,7 +14,7 @@ public sealed class MutantTests(ITestOutputHelper output)
 
     public static TheoryData<string> Bugs => Environment.GetEnvironmentVariable("FAILOVER_MUTANTS") is { Length: > 0 } pattern
         ? [.. Mutations.All.Where(bug => Regex.IsMatch(bug, pattern))]
-        : [.. Mutations.All.Where((_, number) => OptIn.IsSet(OptIn.MoreCases) || number % OneOf == 0)];
+        : [.. Mutations.All.Where((_, number) => TestRun.Includes(TestLevel.Long) || number % OneOf == 0)];
 
     [Theory]
     [MemberData(nameof(Bugs))]

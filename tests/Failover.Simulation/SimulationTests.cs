@@ -259,7 +259,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
     }
 
     /// <summary>Elections cost time only when an event affects all of them. This runs the whole protocol, including the checks.</summary>
-    [MoreFact]
+    [LongFact]
     public void Ten_thousand_elections_hold_through_two_crashes()
     {
         var settings = new WorldSettings

@@ -37,10 +37,10 @@ public sealed class PythonSampleTests : IAsyncDisposable
     [Fact]
     public Task The_successor_of_a_killed_server_finishes_the_work() => KillServerAsync("automatic");
 
-    [MoreFact]
+    [LongFact]
     public Task An_approved_successor_finishes_the_work() => KillServerAsync("operator-approved");
 
-    [MoreFact]
+    [LongFact]
     public async Task Ctrl_C_leaves_no_processes_or_files()
     {
         Requires.Unix("SIGINT");

@@ -119,7 +119,7 @@ public sealed class SampleTests
     }
 
     /// <summary>The new machines are started first, while the old one still leads alone: they wait until it has the same list.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task Minimal_takes_in_new_members_that_were_started_before_it_got_their_list()
     {
         var data = Directory.CreateTempSubdirectory("failover-start-");

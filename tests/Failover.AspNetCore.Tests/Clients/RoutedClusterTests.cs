@@ -56,7 +56,7 @@ public sealed class RoutedClusterTests
         }
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Requests_to_a_frozen_leader_fail_without_the_handover_grace_and_the_next_reaches_its_successor()
     {
         await using var cluster = new RoutedCluster(options => options.LeaseDuration = TimeSpan.FromSeconds(2));

@@ -76,7 +76,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         Assert.DoesNotContain($"finished {run.Term}", _cluster.Journal);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_killed_wrapper_is_replaced_only_after_its_lease_even_if_its_guardian_is_slow()
     {
         var run = await _cluster.StartAsync(Two);
@@ -91,7 +91,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(run);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_guardian_stops_the_program_of_a_frozen_wrapper()
     {
         var run = await _cluster.StartAsync(Two);
@@ -110,7 +110,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(stubborn);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_partitioned_wrapper_kills_its_program_in_time_even_if_the_guardian_is_frozen()
     {
         _cluster.IgnoreSigterm();
@@ -125,7 +125,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(run);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task After_a_healed_partition_the_new_session_waits_for_the_program()
     {
         _cluster.IgnoreSigterm();
@@ -138,7 +138,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(run);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task After_a_forced_promotion_the_new_session_waits_for_the_program()
     {
         _cluster.IgnoreSigterm();
@@ -149,7 +149,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         Assert.Equal(OtherThan(run), (await SuccessorOfAsync(run)).Member);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_only_voter_waits_for_its_previous_lease_after_a_restart()
     {
         using var port = new ReservedPort();
@@ -166,7 +166,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(run);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_frozen_guardian_is_replaced()
     {
         var run = await _cluster.StartAsync(["alpha"], "--on-exit", "restart");
@@ -179,7 +179,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         _cluster.AssertNoOverlap();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Handovers_drains_and_signals_end_frozen_and_stubborn_programs()
     {
         var run = await _cluster.StartAsync(["alpha", "bravo", "charlie", "delta"], "--grace", "1s", RunCluster.LongLease);
@@ -201,7 +201,7 @@ public sealed class RunChaosTests : IAsyncDisposable
         await SuccessorOfAsync(run);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Three_voters_start_the_successor_after_an_approval()
     {
         using ReservedPort first = new(), second = new(), third = new();

@@ -173,7 +173,7 @@ public sealed class ApprovedMaintenanceTests
         AssertCarriedOut(cluster, plan);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_repetition_finishes_a_drain_that_has_displaced_its_approval_from_the_audit_trail()
     {
         await using var cluster = await StartAsync(partitions: 600);
@@ -235,7 +235,7 @@ public sealed class ApprovedMaintenanceTests
         Assert.Equal("w1 1, w2 1, w3 1", cluster.Loads);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Two_operators_drain_a_member_that_leads_49000_keys()
     {
         await using var cluster = await StartAsync(keys: ManyKeys, hasServices: false);
@@ -246,7 +246,7 @@ public sealed class ApprovedMaintenanceTests
         Assert.Equal($"w2 {ManyKeys / 2}, w3 {ManyKeys / 2}", cluster.Loads);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_balance_of_49000_keys_moves_4_percent_in_each_batch_unless_its_time_runs_out()
     {
         await using var cluster = await StartAsync(keys: ManyKeys, approvals: 0, hasServices: false);

@@ -155,7 +155,7 @@ public sealed class ElectionGroupTests
         Assert.Contains("is an election group, and also an ordinary election", error.Message, StringComparison.Ordinal);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_join_beyond_the_clusters_limit_throws_and_harms_no_other_election()
     {
         await using var cluster = new TestCluster(

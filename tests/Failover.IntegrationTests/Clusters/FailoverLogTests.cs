@@ -29,7 +29,7 @@ public sealed class FailoverLogTests
     public Task An_operators_handover_is_at_most_three_events_on_each_member() =>
         FailOverAsync(400, VacancyCause.HandedOver, isByOperator: true);
 
-    [MoreFact]
+    [LongFact]
     public Task An_expired_lease_is_at_most_three_events_on_each_member() => FailOverAsync(400, VacancyCause.LeaseExpired);
 
     /// <summary>The shipped timeouts and waits for a summary, which hold only on a machine that is otherwise idle.</summary>

@@ -19,7 +19,7 @@ public sealed class GroupChurnTests(ITestOutputHelper output)
     [CiFact]
     public Task Ten_thousand_joins_and_leaves_leave_nothing_behind() => ChurnAsync(voters: 1, keys: 10_000);
 
-    [MoreFact]
+    [LongFact]
     public Task A_hundred_thousand_joins_and_leaves_on_three_members_leave_nothing_behind() => ChurnAsync(voters: 3, keys: 100_000);
 
     private async Task ChurnAsync(int voters, int keys)

@@ -7,7 +7,7 @@ public sealed class HighLatencyTests
 {
     private const string Election = "work";
 
-    [MoreFact]
+    [LongFact]
     public async Task Members_200_ms_apart_elect_a_leader_that_is_confirmed_and_replaced()
     {
         await using var cluster = new TestCluster(3, failover => failover.AddElection(Election));

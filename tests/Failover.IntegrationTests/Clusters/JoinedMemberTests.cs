@@ -94,7 +94,7 @@ public sealed class JoinedMemberTests : IDisposable
     }
 
     /// <summary>The voters run without the application, and know neither its election nor its policy.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task Non_voting_members_bring_their_own_elections_and_a_custom_policy()
     {
         var hasApplication = false;

@@ -37,7 +37,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         Assert.Equal(5, _cluster.Running.Count(member => member.Election(Election).Current.Leader?.Member == leader.Name));
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_new_member_votes_with_the_certificate_with_which_it_joined()
     {
         _authority = new TestAuthority();
@@ -126,7 +126,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         await SeesAsync("n1", "n2", "n4");
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_member_whose_data_is_gone_replaces_itself()
     {
         await _cluster.StartAsync();

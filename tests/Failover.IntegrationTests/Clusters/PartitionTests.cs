@@ -16,7 +16,7 @@ public sealed class PartitionTests
     [Fact]
     public Task No_key_has_two_owners_while_members_go_from_3_to_5_to_2_to_4() => ChangeMembersAsync(64);
 
-    [MoreFact]
+    [LongFact]
     public Task The_largest_set_follows_the_same_membership_changes() => ChangeMembersAsync(PartitionSet.MaxCount);
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class RefusedMemberTests(ITestOutputHelper output)
     private readonly TestAuthority _other = new("Somebody else");
     private volatile bool _isRejected;
 
-    [MoreFact]
+    [LongFact]
     public async Task A_rejected_member_backs_off_and_joins_once_it_has_a_valid_certificate()
     {
         await using var cluster = new TappedCluster(failover => failover.AddElection(Election), ConfigureTls);

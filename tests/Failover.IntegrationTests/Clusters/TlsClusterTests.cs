@@ -39,7 +39,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     }
 
     /// <summary>Two rolling restarts: first all members accept both modes, then all encrypt. Two more revert that.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task A_cluster_migrates_to_TLS_and_back_under_load_and_every_leader_hands_over()
     {
         _mode = null;

@@ -20,7 +20,7 @@ public sealed class GrowthTests(ITestOutputHelper output) : IDisposable
 
     private readonly MetricSeries _series = new();
 
-    [MoreFact]
+    [LongFact]
     public async Task Deployments_with_new_replica_names_stop_increasing_the_use_of_resources()
     {
         // Every round must include a log compaction, or the peaks would not be comparable.

@@ -18,7 +18,7 @@ public sealed class HostFaultTests
     [MemberData(nameof(RepresentativeSites))]
     public Task A_fault_has_its_documented_outcome(CallSite site) => RunAllAsync(site);
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [MemberData(nameof(OtherSites))]
     public Task Every_other_fault_has_its_documented_outcome(CallSite site) => RunAllAsync(site);
 

@@ -39,7 +39,7 @@ public sealed class ShortageTests : IAsyncDisposable
     public Task A_leader_without_handles_stops_before_its_successor_starts() =>
         RunAsync(Shortage.Handles, Disruption.Handover, Setup.NonVoters);
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [MemberData(nameof(AllCases))]
     public Task The_work_stops_and_the_member_recovers_or_exits(Shortage shortage, Disruption disruption, Setup setup) =>
         RunAsync(shortage, disruption, setup);
@@ -47,7 +47,7 @@ public sealed class ShortageTests : IAsyncDisposable
     [Fact]
     public Task A_process_with_a_stuck_service_terminates_without_threads() => TerminateAsync(Shortage.Threads);
 
-    [MoreFact]
+    [LongFact]
     public Task A_process_with_a_stuck_service_terminates_without_handles() => TerminateAsync(Shortage.Handles);
 
     public async ValueTask DisposeAsync()

@@ -32,7 +32,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
         await _cluster.DisposeAsync();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task There_is_no_leader_until_an_operator_approves_even_if_leader_and_coordinator_die()
     {
         var leader = (await BeganAsync(1)).Member;

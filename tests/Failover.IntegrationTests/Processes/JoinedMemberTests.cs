@@ -21,7 +21,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
     private readonly List<ReservedPort> _ports = [];
     private readonly HttpClient _http = CliProcess.CreateClient();
 
-    [MoreFact]
+    [LongFact]
     public async Task Non_voting_members_lead_join_leave_and_outlive_the_voters_that_they_follow()
     {
         Directory.CreateDirectory(_cluster.RecordDirectory);

@@ -21,7 +21,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    [MoreFact]
+    [LongFact]
     public async Task A_cluster_grows_loses_a_machine_and_shrinks_under_load()
     {
         await _cluster.Store.InitializeAsync(Cancelled);

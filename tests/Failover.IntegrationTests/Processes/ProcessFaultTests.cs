@@ -44,7 +44,7 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         await shared.CheckAsync(Eventually.Limit);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_leader_that_is_terminated_stops_its_service_before_the_next_begins()
     {
         var outcome = await _faults.StopLeaderAsync();
@@ -55,7 +55,7 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         await shared.CheckAsync(Eventually.Limit);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_killed_coordinator_changes_no_leadership()
     {
         await PartLeaderFromCoordinatorAsync();

@@ -20,7 +20,7 @@ public sealed class StarvationTests
     public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_host_names() =>
         StarveAllAsync(new() { UsesTls = true, Host = "localhost" });
 
-    [MoreFact]
+    [LongFact]
     public Task A_spike_in_all_members_ends_no_leadership_with_TLS_and_addresses() => StarveAllAsync(new() { UsesTls = true });
 
     [CiFact]
@@ -84,7 +84,7 @@ public sealed class StarvationTests
         cluster.AssertNoOverlap();
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_coordinator_that_is_starved_for_20_seconds_costs_no_healthy_member_its_lease()
     {
         await using var cluster = new StarvingCluster();
@@ -93,7 +93,7 @@ public sealed class StarvationTests
         await StarveCoordinatorAsync(cluster, Outage);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_starved_coordinator_costs_no_healthy_member_its_lease_when_a_leader_crashes()
     {
         await using var cluster = new StarvingCluster();
@@ -105,7 +105,7 @@ public sealed class StarvationTests
         Assert.True(cluster.SharedLeader!.Term > crashed.Term);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_starved_coordinator_with_more_connections_than_threads_costs_no_healthy_member_its_lease()
     {
         await using var cluster = new StarvingCluster();

@@ -23,7 +23,7 @@ public sealed class TenantProcessTests(ITestOutputHelper output) : IAsyncDisposa
     [CiFact]
     public Task No_tenant_has_two_leaders_and_the_tenants_end_up_evenly_spread() => RunAsync("n1");
 
-    [MoreFact]
+    [LongFact]
     public Task The_same_holds_if_every_replica_fails_twice() => RunAsync("n1", "n2", "n3", "n1", "n2", "n3");
 
     public async ValueTask DisposeAsync()

@@ -28,7 +28,7 @@ public sealed class PromiseTests(ITestOutputHelper output)
         journal => PromiseScenario.RunAsync(journal, ShortRun[journal.Seed]),
         Enum.GetValues<Situation>().Except(SlowRun.Values.SelectMany(episodes => episodes)));
 
-    [MoreFact]
+    [LongFact]
     public Task The_promises_hold_through_faults_of_the_application() => RunAsync(
         SlowRun.Keys, journal => PromiseScenario.RunAsync(journal, SlowRun[journal.Seed]), SlowRun.Values.SelectMany(episodes => episodes));
 

@@ -8,7 +8,7 @@ public sealed class DataFormatTests
     private static readonly OperatorCommand Removal =
         new OperatorCommand.RemoveElection("reports", new OperatorNote("test", "renamed", "replaced"));
 
-    [MoreFact]
+    [LongFact]
     public async Task A_removal_waits_for_the_upgrade_and_then_excludes_the_earlier_release()
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");

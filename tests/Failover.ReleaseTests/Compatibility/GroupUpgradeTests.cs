@@ -12,7 +12,8 @@ public sealed class GroupUpgradeTests
     // The non-voting member goes first both times, so each of its releases runs against voters of the other.
     private static readonly string[] Members = ["worker", .. MixedCluster.InitialVoters];
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(Releases.Fifth)]
     [InlineData(Releases.Latest)]
     public async Task Members_are_drained_and_replaced_one_by_one_while_keys_come_and_go(string release)

@@ -5,7 +5,8 @@ public sealed class OldStateTests
 {
     private static readonly string[] Elections = [.. Enumerable.Range(0, 500).Select(number => $"old-{number}")];
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(Releases.Latest)]
     public async Task Members_take_an_old_state_from_the_other_release_and_open_its_directories(string release)
     {

@@ -17,7 +17,8 @@ public sealed class UpgradeTests
     // Exceeds the members' snapshot interval, so that each release opens a snapshot that the other wrote.
     private const int EntriesForSnapshot = 100;
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(First)]
     [InlineData(Second)]
     public async Task All_members_are_upgraded_and_downgraded_at_once(string release)
@@ -54,7 +55,8 @@ public sealed class UpgradeTests
     [Fact]
     public Task Voters_and_a_non_voting_member_are_upgraded_and_downgraded_one_by_one() => RollAsync(Latest, usesFormat3: false);
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(Third, false)]
     [InlineData(Fourth, true)]
     [InlineData(Fifth, false)]
@@ -62,16 +64,17 @@ public sealed class UpgradeTests
     public Task Members_of_an_older_release_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
         RollAsync(release, usesFormat3);
 
-    [MoreFact]
+    [LongFact]
     public Task Members_of_the_preview_are_upgraded_and_downgraded_one_by_one() => RollAsync(Preview, usesFormat3: true);
 
     [Fact]
     public Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards() => ChangeVotersAsync(Latest);
 
-    [MoreFact]
+    [LongFact]
     public Task The_voters_are_changed_alongside_an_earlier_release() => ChangeVotersAsync(Third);
 
-    [OptInFact(OptIn.Packages)]
+    [CiFact]
+    [ExtraBuilds]
     public async Task A_voter_that_the_latest_release_removed_is_upgraded_after_a_recovery()
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");
@@ -97,7 +100,8 @@ public sealed class UpgradeTests
         AssertOneLeader(cluster.HeldTimes);
     }
 
-    [OptInFact(OptIn.Packages)]
+    [CiFact]
+    [ExtraBuilds]
     public async Task A_join_waits_for_the_rolling_upgrade_and_then_excludes_a_release_without_groups()
     {
         var released = await ReleasedBuilds.BuildMemberAsync(Fourth);
@@ -121,7 +125,8 @@ public sealed class UpgradeTests
         await cluster.WaitForLogAsync("reporter", "version 4");
     }
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(First)]
     [InlineData(Second)]
     public async Task Incompatible_members_log_the_reason(string release)

@@ -52,7 +52,8 @@ public sealed partial class PackageTests(PackedFeed packages)
         Assert.DoesNotMatch(@"\]\((?!https?:)|!\[", readme);
     });
 
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData("Failover", "Microsoft.NET.Sdk")]
     [InlineData("Failover.AspNetCore", "Microsoft.NET.Sdk.Web")]
     [InlineData("Failover.Testing", "Microsoft.NET.Sdk")]

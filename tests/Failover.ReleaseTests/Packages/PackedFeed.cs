@@ -35,8 +35,8 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
     {
         // Use a separate folder, because other test projects use the repository's build output concurrently, and the build checks run
         // there. Packing the whole solution produces the same packages, but takes longer.
-        var projects = OptIn.IsSet(OptIn.MoreCases) ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
-        var baseline = OptIn.IsSet(OptIn.Packages) ? await GetBaselineOptionsAsync() : [];
+        var projects = TestRun.Includes(TestLevel.Long) ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
+        var baseline = TestRun.Includes(TestLevel.Ci) ? await GetBaselineOptionsAsync() : [];
         await DotNet.RunAsync(
             Repository.Root,
             [

@@ -5,7 +5,8 @@ namespace Failover.ReleaseTests.Packages;
 public sealed class PublishTests(PackedFeed packages)
 {
     /// <summary>Publishing is slow, so one program covers both trimming and ReadyToRun, and another covers Native AOT.</summary>
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData("PublishAot")]
     [InlineData("PublishTrimmed", "PublishReadyToRun")]
     public async Task A_published_program_reads_every_setting(params string[] forms)

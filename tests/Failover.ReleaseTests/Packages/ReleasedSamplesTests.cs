@@ -7,7 +7,8 @@ namespace Failover.ReleaseTests.Packages;
 [Collection<PackedFeed>]
 public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 {
-    [OptInTheory(OptIn.Packages)]
+    [CiTheory]
+    [ExtraBuilds]
     [InlineData(Releases.First)]
     [InlineData(Releases.Second)]
     [InlineData(Releases.Third)]

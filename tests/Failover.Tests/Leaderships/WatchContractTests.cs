@@ -62,7 +62,7 @@ public sealed class WatchContractTests
         }
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Without_a_majority_only_the_leader_of_a_key_sees_a_vacancy()
     {
         await using var cluster = new TestCluster(3, failover => failover.AddElectionGroup("tenant"), TolerantTimings.Apply);

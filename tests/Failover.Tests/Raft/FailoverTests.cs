@@ -129,7 +129,7 @@ public sealed class FailoverTests
     /// <summary>
     /// A coordinator that also leads an election resigns for that reason (docs/design/raft.md). It must not be reelected each time.
     /// </summary>
-    [MoreFact]
+    [LongFact]
     public async Task A_resigned_coordinator_lets_another_member_be_elected()
     {
         // The others campaign earlier by at least this timeout, which outlasts the pauses of a busy machine.

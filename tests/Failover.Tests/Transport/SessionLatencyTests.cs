@@ -6,7 +6,7 @@ namespace Failover.Tests.Transport;
 /// <summary>Echoes session frames over loopback TCP. It also serves as a benchmark, so it prints the round-trip time.</summary>
 public sealed class SessionLatencyTests
 {
-    [MoreFact]
+    [LongFact]
     public async Task Every_frame_of_a_long_exchange_returns_intact()
     {
         await using var cluster = new PortCluster();

@@ -14,7 +14,7 @@ public sealed class AppHostTests : IDisposable
     /// <summary>What each member that runs answered last, for the message of a failure.</summary>
     private readonly SortedDictionary<string, string> _answers = [];
 
-    [MoreFact]
+    [LongFact]
     public async Task The_next_replica_leads_and_the_dashboard_has_heard_of_all()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The replicas are found in /proc.");

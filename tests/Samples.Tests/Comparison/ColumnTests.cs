@@ -48,7 +48,7 @@ public sealed class ColumnTests
     [IdleFact]
     public Task A_leader_that_is_frozen_in_a_write_can_block_its_successor() => FreezeTenTimesAsync(isInWrite: true);
 
-    [MoreFact]
+    [LongFact]
     public async Task The_delayed_policy_promotes_after_its_delay_without_an_operator()
     {
         var cancellation = TestContext.Current.CancellationToken;

@@ -11,7 +11,7 @@ public sealed class FenceSwitchTests
 
     private readonly CancellationToken _cancellation = TestContext.Current.CancellationToken;
 
-    [MoreFact]
+    [LongFact]
     public async Task A_replaced_leader_is_rejected_with_the_fence_and_writes_without_it()
     {
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));

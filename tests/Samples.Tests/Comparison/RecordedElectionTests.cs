@@ -34,7 +34,7 @@ public sealed class RecordedElectionTests
         reason, Build(JsonSerializer.Deserialize<MemberEvent[]>(Recorded[line - 1])!)!.Frames[^1].Text, StringComparison.Ordinal);
 
     /// <summary>If <c>FAILOVER_TEST_RECORDINGS</c> names a directory, this also writes each election to a file there.</summary>
-    [MoreFact]
+    [LongFact]
     public async Task The_replays_of_100_elections_obey_the_rules_on_an_idle_and_a_busy_machine()
     {
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 1, HashRounds: 1));

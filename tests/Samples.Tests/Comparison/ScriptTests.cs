@@ -14,7 +14,7 @@ public sealed class ScriptTests : IDisposable
 
     private readonly TempDirectory _directory = new();
 
-    [MoreFact]
+    [LongFact]
     public async Task A_script_of_two_scenarios()
     {
         var script = _directory.PathOf("short.json");

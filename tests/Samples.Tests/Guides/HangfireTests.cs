@@ -51,7 +51,7 @@ public sealed class HangfireTests : IDisposable
         Assert.Contains(nameof(BackgroundJobServerHostedService), error.Message, StringComparison.Ordinal);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_handover_waits_for_a_job_that_outlasts_the_default_timeout()
     {
         await using var database = await PostgresDatabase.CreateAsync();
@@ -61,7 +61,7 @@ public sealed class HangfireTests : IDisposable
         await scenario.RunHandOversAsync(new BackgroundJobServerOptions().ShutdownTimeout + TimeSpan.FromSeconds(2));
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task Jobs_complete_in_every_term_after_a_lease_expired_during_one()
     {
         await using var database = await PostgresDatabase.CreateAsync();
@@ -70,7 +70,7 @@ public sealed class HangfireTests : IDisposable
         await scenario.RunExpiryAsync(isCancellable: false);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_job_of_a_crashed_server_is_retried_after_the_invisibility_timeout()
     {
         var options = new PostgreSqlStorageOptions();

@@ -25,7 +25,7 @@ public sealed partial class NightlyJobWithOutboxTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [MoreFact]
+    [LongFact]
     public async Task A_long_job_commits_in_every_term_while_the_outbox_is_relayed()
     {
         await using var database = await PostgresDatabase.CreateAsync();
@@ -55,7 +55,7 @@ public sealed partial class NightlyJobWithOutboxTests
         Assert.Equal(3, await database.ReadNumberAsync("SELECT COUNT(DISTINCT night) FROM report"));
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_job_that_a_handover_and_an_expired_lease_interrupt_commits_once()
     {
         await using var database = await PostgresDatabase.CreateAsync();

@@ -18,7 +18,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [MoreFact]
+    [LongFact]
     public async Task MassTransit_finishes_its_message_in_a_handover()
     {
         await using var scenario = await CreateBusScenarioAsync(consumerStopTimeout: Eventually.Limit);
@@ -26,7 +26,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
         await scenario.RunHandOversAsync(QueueScenario.BeyondForcedStop);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task MassTransit_consumes_again_after_a_lease_expired_during_a_message()
     {
         await using var scenario = await CreateBusScenarioAsync(consumerStopTimeout: QueueScenario.BeyondForcedStop);
@@ -34,7 +34,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
         await scenario.RunExpiryAsync(isCancellable: true);
     }
 
-    [OptInTheory(OptIn.MoreCases)]
+    [LongTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task MassTransit_consumes_again_after_a_term_that_ended_during_a_broker_outage(bool wasConnected)
@@ -70,7 +70,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
         Assert.Equal("a", await work.WaitForCompletionAsync(3));
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_plain_consumer_finishes_its_message_in_a_handover()
     {
         await using var connection = await broker.ConnectAsync();
@@ -79,7 +79,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
         await scenario.RunHandOversAsync(QueueScenario.BeyondForcedStop);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task A_plain_consumer_consumes_again_after_a_lease_expired_during_a_message()
     {
         await using var connection = await broker.ConnectAsync();
@@ -88,7 +88,7 @@ public sealed class RabbitMqTests(RabbitMqServer broker) : IClassFixture<RabbitM
         await scenario.RunExpiryAsync(isCancellable: true);
     }
 
-    [MoreFact]
+    [LongFact]
     public async Task The_broker_listens_only_on_loopback()
     {
         await using var connection = await broker.ConnectAsync();

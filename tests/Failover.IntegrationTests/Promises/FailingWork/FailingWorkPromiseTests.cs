@@ -35,7 +35,7 @@ public sealed class FailingWorkPromiseTests(ITestOutputHelper output)
     [Fact]
     public void Work_that_fails_everywhere_has_one_incident_until_it_runs_again() => Assert.All(MainCases, CheckIncident);
 
-    [MoreFact]
+    [LongFact]
     public void Both_promises_hold_in_every_combination() => Assert.All(AllCases, one =>
     {
         CheckPlacement(one, broken: one.Replicas - 1);

@@ -42,7 +42,7 @@ public sealed class HostParityTests : IAsyncDisposable
     [Fact]
     public Task Every_shape_works_again_on_a_member_whose_lease_expired() => CompareWithHostAsync(ExpireAsync, HandOverAsync);
 
-    [MoreFact]
+    [LongFact]
     public Task Every_shape_works_as_in_a_host_across_expired_leases() => CompareWithHostAsync(ExpireAsync, ExpireAsync);
 
     public async ValueTask DisposeAsync()

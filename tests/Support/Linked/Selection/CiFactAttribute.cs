@@ -1,8 +1,13 @@
 using System.Runtime.CompilerServices;
+using Xunit.v3;
 
 namespace Failover.TestSupport;
 
-/// <summary>A test that must pass for every change, but takes too long for the README's command.</summary>
+/// <summary>A test that must pass for every change, but takes too long for the default level.</summary>
 [AttributeUsage(AttributeTargets.Method)]
+[XunitTestCaseDiscoverer(typeof(OptInDiscoverer))]
 internal sealed class CiFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
-    : OptInFactAttribute(OptIn.Ci, sourceFilePath, sourceLineNumber);
+    : FactAttribute(sourceFilePath, sourceLineNumber), IOptInTest
+{
+    public bool IsRequested => TestRun.Includes(TestLevel.Ci);
+}

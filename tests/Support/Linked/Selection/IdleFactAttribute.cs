@@ -9,7 +9,7 @@ namespace Failover.TestSupport;
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class IdleFactAttribute([CallerFilePath] string? sourceFilePath = null, [CallerLineNumber] int sourceLineNumber = -1)
-    : OptInFactAttribute(OptIn.IdleMachine, sourceFilePath, sourceLineNumber), ITraitAttribute
+    : OptInFactAttribute("FAILOVER_TEST_IDLE", sourceFilePath, sourceLineNumber), ITraitAttribute
 {
     public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("Machine", "Idle")];
 }

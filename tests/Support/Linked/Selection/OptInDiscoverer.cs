@@ -9,7 +9,7 @@ internal sealed class OptInDiscoverer : IXunitTestCaseDiscoverer
     public ValueTask<IReadOnlyCollection<IXunitTestCase>> Discover(
         ITestFrameworkDiscoveryOptions discoveryOptions, IXunitTestMethod testMethod, IFactAttribute factAttribute)
     {
-        if (!OptIn.IsSet(((IOptInTest)factAttribute).Variable))
+        if (!((IOptInTest)factAttribute).IsRequested)
         {
             return ValueTask.FromResult<IReadOnlyCollection<IXunitTestCase>>([]);
         }
