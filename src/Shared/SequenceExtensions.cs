@@ -1,6 +1,6 @@
 namespace Failover.Shared;
 
-/// <summary>Lets a query over many items end with the request that it serves.</summary>
+/// <summary>Adds cancellation to a query over many items.</summary>
 internal static class SequenceExtensions
 {
     /// <summary>Returns the same items, and checks the token before each.</summary>
