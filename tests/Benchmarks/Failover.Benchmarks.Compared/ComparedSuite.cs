@@ -29,12 +29,13 @@ internal static class ComparedSuite
     /// <summary>Measures the systems in interleaved runs, and prints the table.</summary>
     /// <param name="runs">The number of faults of each kind.</param>
     /// <param name="wanted">The systems to measure in addition to Failover, by key or as <c>NAME=PROGRAM</c>; empty for all.</param>
-    public static async Task RunAsync(int runs, IReadOnlyList<string> wanted)
+    /// <param name="isQuick">Whether to omit the hang, and the short lease that matters only for a hang.</param>
+    public static async Task RunAsync(int runs, IReadOnlyList<string> wanted, bool isQuick = false)
     {
         var directory = Directory.CreateTempSubdirectory("failover-compared-").FullName;
         try
         {
-            await MeasureAsync(directory, runs, wanted);
+            await MeasureAsync(directory, runs, wanted, isQuick);
         }
         finally
         {
@@ -43,11 +44,14 @@ internal static class ComparedSuite
         }
     }
 
-    private static async Task MeasureAsync(string directory, int runs, IReadOnlyList<string> wanted)
+    private static async Task MeasureAsync(string directory, int runs, IReadOnlyList<string> wanted, bool isQuick)
     {
+        var faults = isQuick ? Array.FindAll(Faults, fault => fault.Signal != ProcessSignal.Stop) : Faults;
+        var signals = Array.ConvertAll(faults, fault => fault.Signal);
+        Contender[] ownContenders = isQuick ? [Contender.Failover] : [Contender.Failover, Contender.ShortLease];
         await using var etcd = await EtcdServer.TryStartAsync(Path.Combine(directory, "etcd"));
         await using var postgres = await PostgresServer.TryStartAsync(Path.Combine(directory, "postgres"));
-        List<Contender> contenders = [Contender.Failover, Contender.ShortLease, Contender.DotNext];
+        List<Contender> contenders = [.. ownContenders, Contender.DotNext];
         if (etcd is not null)
         {
             contenders.Add(Contender.Etcd(etcd.Address));
@@ -63,14 +67,15 @@ internal static class ComparedSuite
         contenders.RemoveAll(contender => wanted.Count > 0 && !wanted.Append(Contender.OfFailover).Contains(contender.Arguments[0]));
         contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(MemberBuild.Parse).Select(Contender.Release));
         Console.WriteLine("Median time without a leader in milliseconds, with the 95th percentile in parentheses:\n");
-        PrintHeader(["System", .. Faults.Select(fault => fault.What), "Configuration"]);
+        PrintHeader(["System", .. faults.Select(fault => fault.What), "Configuration"]);
         Dictionary<Contender, Samples[]> results = [];
 
         // Slow systems run separately, because their idle processes would disturb the measurements of the others.
         var isSlow = contenders.ToLookup(contender => contender.IsSlow);
         foreach (var group in isSlow[true].Select(contender => new[] { contender }).Prepend([.. isSlow[false]]))
         {
-            foreach (var (contender, samples) in group.Zip(await MeasureInterleavedAsync(group, group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs)))
+            var groupRuns = group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs;
+            foreach (var (contender, samples) in group.Zip(await MeasureInterleavedAsync(group, signals, groupRuns)))
             {
                 results[contender] = samples;
                 PrintRow([contender.Name, .. samples.Select(ToCell), contender.Settings]);
@@ -86,8 +91,8 @@ internal static class ComparedSuite
             }
 
             Console.WriteLine();
-            PrintHeader([$"Median relative to {reference.Name}", .. Faults.Select(fault => fault.What)]);
-            foreach (var contender in new[] { Contender.Failover, Contender.ShortLease })
+            PrintHeader([$"Median relative to {reference.Name}", .. faults.Select(fault => fault.What)]);
+            foreach (var contender in ownContenders)
             {
                 var ratios = results[contender].Zip(referenceTimes, (own, other) => own.Median / other.Median);
                 PrintRow([contender.Name, .. ratios.Select(ratio => ratio.ToString("F2", CultureInfo.InvariantCulture))]);
@@ -97,7 +102,7 @@ internal static class ComparedSuite
 
     /// <summary>Injects a fault into each system before the next fault, so that a slow minute of the machine affects all.</summary>
     /// <returns>For each contender, the times of each kind of fault.</returns>
-    private static async Task<List<Samples[]>> MeasureInterleavedAsync(Contender[] contenders, int runs)
+    private static async Task<List<Samples[]>> MeasureInterleavedAsync(Contender[] contenders, ProcessSignal[] signals, int runs)
     {
         var settle = contenders.Max(contender => contender.Settle);
         List<ComparedCluster> clusters = [];
@@ -112,7 +117,7 @@ internal static class ComparedSuite
 
             // Tiered compilation is still running.
             await Quiescence.WaitAsync(members, settle + TimeSpan.FromSeconds(10));
-            foreach (var (_, signal) in Faults)
+            foreach (var signal in signals)
             {
                 for (var run = 0; run < runs; run++)
                 {
@@ -129,7 +134,7 @@ internal static class ComparedSuite
                 }
             }
 
-            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Samples("", cluster.TimesOf(fault.Signal))))];
+            return [.. clusters.Select(cluster => Array.ConvertAll(signals, signal => new Samples("", cluster.TimesOf(signal))))];
         }
         finally
         {

@@ -7,6 +7,10 @@ using Failover.Benchmarks.Compared.Members;
 //   [RUNS [SYSTEM...]]
 // The systems are dotnext, etcd, postgres, postgres-watched and akka; the default is all. NAME=PROGRAM adds another build of
 // Failover.Benchmarks.dll. etcd and PostgreSQL are skipped unless they are installed (Debian: etcd-server, postgresql).
+//   quick RUNS [SYSTEM...]
+// The same comparison without the hang and the short lease.
+//   crashes [RUNS]
+// Compares SIGKILL of a small leader with that of a large one, and with an unhandled exception that writes a crash dump.
 //   joins [RUNS]
 // Compares the time from joining a new election until leading it with etcd's campaign on a new key.
 // The suite starts this same program as its members.
@@ -38,6 +42,18 @@ if (OperatingSystem.IsWindows())
 if (args is ["joins", .. var count])
 {
     await JoinSuite.RunAsync(count is [var joins] ? int.Parse(joins, CultureInfo.InvariantCulture) : 500);
+    return;
+}
+
+if (args is ["crashes", .. var rest])
+{
+    await CrashSuite.RunAsync(rest is [var crashes] ? int.Parse(crashes, CultureInfo.InvariantCulture) : 5);
+    return;
+}
+
+if (args is ["quick", var quickRuns, .. var systems])
+{
+    await ComparedSuite.RunAsync(int.Parse(quickRuns, CultureInfo.InvariantCulture), systems, isQuick: true);
     return;
 }
 

@@ -78,6 +78,12 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
             environment["Failover__LeaseDuration"] = lease.ToString();
         }
 
+        if (build.DumpFile is { } dumpFile)
+        {
+            environment["DOTNET_DbgEnableMiniDump"] = "1";
+            environment["DOTNET_DbgMiniDumpName"] = dumpFile;
+        }
+
         _members[name] = MemberProcess.Start(
             name,
             build.Program,
@@ -160,7 +166,7 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
     private void Take(string member, string line)
     {
         var words = line.Split(' ');
-        if (words is ["began" or "ended" or "succeeded" or "joined", var term, var at])
+        if (words is ["began" or "ended" or "succeeded" or "joined" or "allocated", var term, var at])
         {
             _lines.Enqueue((member, words[0], term, long.Parse(at, CultureInfo.InvariantCulture)));
             _arrived.Release();

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime;
 using Failover.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,6 +12,8 @@ internal sealed class InputCommands(
     IFailoverCluster cluster,
     IFailoverOperations operations) : BackgroundService
 {
+    private readonly List<byte[]> _heap = [];
+
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         new Thread(Read) { IsBackground = true }.Start();
@@ -35,10 +38,28 @@ internal sealed class InputCommands(
                 case ["successor", var coordinator]:
                     _ = ReportSuccessorAsync(coordinator);
                     break;
+                case ["allocate", var mebibytes]:
+                    Allocate(int.Parse(mebibytes, CultureInfo.InvariantCulture));
+                    break;
+                case ["throw"]:
+                    throw new InvalidOperationException("The benchmark requested this crash.");
             }
         }
 
         Environment.Exit(0);
+    }
+
+    private void Allocate(int mebibytes)
+    {
+        while (_heap.Count < mebibytes)
+        {
+            // A page becomes resident only when it is written.
+            var block = new byte[1024 * 1024];
+            Array.Fill(block, (byte)1);
+            _heap.Add(block);
+        }
+
+        BenchMember.Print("allocated", mebibytes);
     }
 
     /// <summary>Acknowledges the command, and prints a line when the coordinator changes.</summary>

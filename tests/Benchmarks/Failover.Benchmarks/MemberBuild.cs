@@ -12,6 +12,9 @@ internal sealed record MemberBuild(string Name, string Program, params string[] 
     /// <summary>The members' <c>LeaseDuration</c>, or null for the default.</summary>
     public TimeSpan? Lease { get; init; }
 
+    /// <summary>The file to which .NET writes a member's crash dump, or null for no dump.</summary>
+    public string? DumpFile { get; init; }
+
     /// <summary>Reads <c>NAME=PROGRAM</c>.</summary>
     public static MemberBuild Parse(string text) =>
         text.Split('=', 2) is [var name, var program] ? new MemberBuild(name, Path.GetFullPath(program)) : throw new FormatException($"'{text}' is not NAME=PROGRAM.");
