@@ -107,9 +107,9 @@ internal sealed class FailoverMetrics : IDisposable
             "Voters that may still fail before the cluster loses its majority.");
         _meter.CreateObservableGauge("failover.lease.remaining", ObserveLease, "s", "Remaining time of this member's lease.");
         _meter.CreateObservableGauge(
-            "failover.certificate.remaining", ObserveCertificate, "s", "Time until this member's certificate expires.");
+            "failover.certificate.remaining", ObserveCertificate, "s", "Time until the earliest expiry in this member's certificate chain.");
         _meter.CreateObservableGauge(
-            "failover.certificate.lifetime", ObserveLifetime, "s", "Total validity period of this member's certificate.");
+            "failover.certificate.lifetime", ObserveLifetime, "s", "Time from the certificate's start to its chain's earliest expiry.");
     }
 
     /// <summary>The source of <c>failover.certificate.remaining</c>; null without TLS.</summary>
