@@ -46,7 +46,7 @@ internal static class OldState
         var note = new OperatorNote("test", "generated", "old-state");
         var voters = new VoterList(VoterList.First + 1, [.. addresses.Select(voter => new Voter(voter.Key, voter.Value))], note);
         var state = Create(elections) with { Voters = voters };
-        var snapshot = CoreCodec.Encode(state);
+        var snapshot = new EncodedState(state).ToSequence();
         foreach (var name in addresses.Keys)
         {
             var directory = Directory.CreateDirectory(Path.Combine(root, name));

@@ -12,7 +12,7 @@ internal sealed record PeerState(FinalSnapshot Snapshot, ClusterHistory? History
 {
     /// <summary>Returns null unless the response contains a state in which the voter set has changed.</summary>
     public static PeerState? Read(StateUpdate response, ClusterState own, string self) =>
-        response.Snapshot?.ToArray() is { } snapshot && CoreCodec.DecodeState(snapshot) is { Voters: { } voters } state
+        response.Snapshot?.ToSequence() is { } snapshot && StateCodec.Decode(snapshot) is { Voters: { } voters } state
             ? new PeerState(
                 new FinalSnapshot(voters, response.Index, response.RaftTerm, snapshot),
                 ClusterHistory.Of(state.Origin),

@@ -3,7 +3,7 @@ namespace Failover.Raft;
 /// <summary>A Raft request, encoded as in protocol version 2.</summary>
 internal abstract record RaftRequest(long RaftTerm)
 {
-    private const int InstallHeaderLength = 1 + sizeof(long);
+    public const int InstallHeaderLength = 1 + sizeof(long);
 
     private enum Kind : byte
     {
@@ -48,12 +48,14 @@ internal abstract record RaftRequest(long RaftTerm)
     public ReadOnlyMemory<byte>[] EncodeInParts() =>
         this is Install install ? [new Install(RaftTerm, default).Encode(), install.Snapshot] : [Encode()];
 
+    /// <summary>Whether a message, or its first piece, has a snapshot after <see cref="InstallHeaderLength"/> bytes.</summary>
+    public static bool IsInstall(ReadOnlySpan<byte> message) => message.Length >= InstallHeaderLength && message[0] == (byte)Kind.Install;
+
     /// <summary>Decodes a request. A snapshot refers to the memory of the message.</summary>
     /// <exception cref="InvalidDataException">The message is malformed.</exception>
     public static RaftRequest Decode(ReadOnlyMemory<byte> message)
     {
-        var isInstall = message.Length >= InstallHeaderLength && message.Span[0] == (byte)Kind.Install;
-        var fields = isInstall ? message[..InstallHeaderLength] : message;
+        var fields = IsInstall(message.Span) ? message[..InstallHeaderLength] : message;
         using var stream = new MemoryStream(fields.ToArray(), writable: false);
         using var reader = new BinaryReader(stream);
         try

@@ -17,7 +17,7 @@ internal sealed class ConfigurationFence(ClusterStateMachine machine, ActiveConf
         if (configuration.AppliesEntries)
         {
             machine.Apply(position, entry);
-            CheckForEnd(position.RaftTerm);
+            CheckForEnd(position.RaftTerm, encoded: null);
         }
     }
 
@@ -32,17 +32,19 @@ internal sealed class ConfigurationFence(ClusterStateMachine machine, ActiveConf
         if (configuration.AppliesEntries)
         {
             machine.Restore(position, snapshot);
-            CheckForEnd(position.RaftTerm);
+            CheckForEnd(position.RaftTerm, snapshot);
         }
     }
 
-    private void CheckForEnd(long raftTerm)
+    private void CheckForEnd(long raftTerm, ReadOnlySequence<byte>? encoded)
     {
         if (configuration.TryEnd(machine.State))
         {
+            var state = encoded ?? machine.CaptureSnapshot().Invoke();
+
             // An earlier release may label a snapshot of a finished log with an entry that it ignored. The next log must not skip that
             // index.
-            ended(new FinalSnapshot(machine.State.Voters!, machine.State.Index, raftTerm, machine.CreateSnapshot()));
+            ended(new FinalSnapshot(machine.State.Voters!, machine.State.Index, raftTerm, state));
         }
     }
 }

@@ -31,6 +31,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     private readonly CancellationTokenSource _stopping = new();
     private Task _processing = Task.CompletedTask;
     private volatile ActiveGroup? _active;
+    private volatile bool _isSwitching;
     private int _isCatchingUp;
 
     public ReconfigurableLog(
@@ -168,7 +169,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
     public void OnNewerVoterSetSeen(EndPoint address)
     {
-        if (_voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
+        // A member that is only slower than its peer has the state already. If it is still behind afterwards, the next handshake shows it.
+        var hasState = _isSwitching || _active is { Configuration.AppliesEntries: false };
+        if (!hasState && _voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
             && Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
         {
             CatchUpAsync(address).Discard(_logger);
@@ -234,6 +237,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State);
             _recoveries.Complete();
         }).ConfigureAwait(false);
+        snapshot.Release();
         Activate(_active!.Configuration.Next(snapshot.Voters), snapshot.Voters);
         _logger.Recovered(snapshot.Index);
     }
@@ -273,7 +277,15 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     /// <summary>A state that this member requested as a voter can arrive after its removal, when it has no log left to end.</summary>
     private void EnqueueSwitch(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
-        _active!.Configuration.EndsAt(state.Voters) && _history.Abandonment is null ? SwitchToAsync(state) : Task.CompletedTask);
+    {
+        if (_active!.Configuration.EndsAt(state.Voters) && _history.Abandonment is null)
+        {
+            return SwitchToAsync(state);
+        }
+
+        state.Release();
+        return Task.CompletedTask;
+    });
 
     private async Task ProcessChangesAsync()
     {
@@ -329,6 +341,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     private async Task SwitchToAsync(FinalSnapshot snapshot)
     {
+        _isSwitching = true;
         var (voters, before) = (snapshot.Voters, _active!);
         if (snapshot.IsOtherHistory)
         {
@@ -360,8 +373,11 @@ internal sealed class ReconfigurableLog : IReplicatedLog
                 .ConfigureAwait(false);
         }
 
+        // The next log reads its own copy from the disk.
+        snapshot.Release();
         VoterSetEnded?.Invoke();
         var active = Activate(next, voters);
+        _isSwitching = false;
         _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), next.HasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
         await active.Log.StartAsync(_stopping.Token).ConfigureAwait(false);

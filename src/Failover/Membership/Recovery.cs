@@ -55,7 +55,7 @@ internal sealed class Recovery(RecoveryStore store, SurvivorAddress address, Pre
             floor,
             Describe(request, alive));
         return (
-            new FinalSnapshot(next, recovered.Index, raftTerm, CoreCodec.Encode(recovered)),
+            new FinalSnapshot(next, recovered.Index, raftTerm, new EncodedState(recovered).ToSequence()),
             [.. others.Select(voter => EndPointText.Format(voter.Value))]);
     }
 

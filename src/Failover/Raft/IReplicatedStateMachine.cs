@@ -24,7 +24,7 @@ internal interface IReplicatedStateMachine
 
     /// <summary>
     /// Replaces the state, at startup or with a coordinator's snapshot. Throws <see cref="InvalidDataException"/> if the snapshot is
-    /// unreadable.
+    /// unreadable. Its memory is never reused, so it may be retained.
     /// </summary>
     void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot);
 

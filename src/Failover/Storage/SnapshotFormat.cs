@@ -26,13 +26,23 @@ internal static class SnapshotFormat
         return content;
     }
 
+    /// <summary>Returns a snapshot's total length from its first bytes, or null if they are not a header. Verifies no checksum.</summary>
+    public static long? ReadLength(ReadOnlySpan<byte> start)
+    {
+        if (start.Length < HeaderLength || BinaryPrimitives.ReadUInt64LittleEndian(start) != Magic)
+        {
+            return null;
+        }
+
+        var stateLength = BinaryPrimitives.ReadInt64LittleEndian(start[24..]);
+        return stateLength is >= 0 and <= int.MaxValue ? HeaderLength + stateLength : null;
+    }
+
     public static bool TryDecode(ReadOnlyMemory<byte> content, out LogPosition position, out ReadOnlyMemory<byte> state)
     {
         position = default;
         state = default;
-        if (content.Length < HeaderLength
-            || BinaryPrimitives.ReadUInt64LittleEndian(content.Span) != Magic
-            || BinaryPrimitives.ReadInt64LittleEndian(content.Span[24..]) != content.Length - HeaderLength)
+        if (ReadLength(content.Span) != content.Length)
         {
             return false;
         }

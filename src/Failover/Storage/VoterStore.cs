@@ -108,7 +108,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// to no earlier one. The previous log must be closed.
     /// </summary>
     /// <exception cref="IOException">The write failed; the previous log can be reopened.</exception>
-    public void Begin(VoterList voters, long previousGeneration, LogPosition position, ReadOnlyMemory<byte> state)
+    public void Begin(VoterList voters, long previousGeneration, LogPosition position, ReadOnlySequence<byte> state)
     {
         Lock();
         var (old, next) = (FilesOf(previousGeneration), FilesOf(voters.Generation));
@@ -119,7 +119,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
 
         DurableFile.CreateDirectory(next.Root);
-        new SnapshotStore(next.Snapshots).Save(position, new ReadOnlySequence<byte>(state));
+        new SnapshotStore(next.Snapshots).Save(position, state);
         ProgressFile.Create(next.Progress, new LogProgress(position.Index, position.Index, position.Index));
         var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.HardState) ? HardStateFile.Read(old.HardState)?.RaftTerm ?? 0 : 0);
         HardStateFile.Create(next.HardState, new HardState(raftTerm, Vote: null));
@@ -154,11 +154,10 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// must be closed. It is kept, because it may be the last one to survive, and the record is deleted with it.
     /// </summary>
     /// <exception cref="IOException">The write failed.</exception>
-    public void RecordRemoval(long generation, LogPosition position, ReadOnlyMemory<byte> state)
+    public void RecordRemoval(long generation, LogPosition position, ReadOnlySequence<byte> state)
     {
         Lock();
-        var content = new ReadOnlySequence<byte>(state);
-        DurableFile.Replace(FilesOf(generation).Removed, SnapshotFormat.CreateHeader(position, content), content);
+        DurableFile.Replace(FilesOf(generation).Removed, SnapshotFormat.CreateHeader(position, state), state);
     }
 
     /// <summary>

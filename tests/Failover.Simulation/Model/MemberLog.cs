@@ -119,7 +119,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
         if (Active.TryEnd(_applied))
         {
             // Closing one log and opening the next can take long, and the process may end meanwhile.
-            var snapshot = new FinalSnapshot(_applied.Voters!, _applied.Index, RaftTerm: 0, CreateSnapshot());
+            var snapshot = new FinalSnapshot(_applied.Voters!, _applied.Index, RaftTerm: 0, new(CreateSnapshot()));
             var (random, lease) = (World.Random, process.Lease.Ticks / 10);
             var delay = random.Chance(80) ? random.Between(1_000, 60_000) : random.Between(60_000, 3 * lease);
             World.Scheduler.After(delay, () => Run(() => SwitchTo(snapshot)));

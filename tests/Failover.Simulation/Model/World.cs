@@ -1,3 +1,4 @@
+using System.Buffers;
 using Failover.Membership;
 using Failover.Serialization;
 using Failover.Simulation.Checks;
@@ -184,7 +185,7 @@ internal sealed class World
         History.Recovered(host, recovered);
         _later.Add(
             next.Id, RaftGroup.After(Raft, next.Names, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
-        CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
+        CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, new(CoreCodec.Encode(recovered))), host.Raft.Term);
     }
 
     /// <summary>Starts a second process with a member's name on another machine. It knows only the coordinator.</summary>

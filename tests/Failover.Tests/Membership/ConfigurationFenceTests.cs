@@ -1,5 +1,7 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using Failover.Elections;
+using Failover.Following;
 using Failover.Membership;
 using Failover.Operations;
 using Failover.Serialization;
@@ -27,7 +29,7 @@ public sealed class ConfigurationFenceTests
         var taken = Assert.Single(_ended);
         Assert.Equal((1, 1), (taken.Index, taken.RaftTerm));
         Assert.Equal(["a", "b"], taken.Voters.Names);
-        Assert.Equal(1, CoreCodec.DecodeState(taken.State).Index);
+        Assert.Equal(1, StateCodec.Decode(taken.State).Index);
         Assert.Equal(1, _machine.State.Index);
     }
 
@@ -55,6 +57,36 @@ public sealed class ConfigurationFenceTests
             new LogPosition(6, 1), sender.CreateSnapshot());
 
         Assert.Equal(4, Assert.Single(_ended).Index);
+    }
+
+    [Fact]
+    public void The_final_state_is_encoded_without_a_second_copy()
+    {
+        var state = OldState.Create(Enumerable.Range(0, 1_000).Select(number => $"e{number}"));
+        var fence = new ConfigurationFence(_machine, _first, _ended.Add);
+        fence.Restore(new LogPosition(state.Index, 1), CoreCodec.Encode(state));
+        var change = Change(2, "a", "b");
+
+        // The serializer's short-lived objects are not copies, so one encoding is the baseline.
+        var start = GC.GetAllocatedBytesForCurrentThread();
+        var length = new EncodedState(_machine.State).ToSequence().Length;
+        var encoding = GC.GetAllocatedBytesForCurrentThread() - start;
+        fence.Apply(new LogPosition(state.Index + 1, 1), change);
+        var ending = GC.GetAllocatedBytesForCurrentThread() - start - encoding;
+
+        Assert.InRange(ending, 0, encoding + (length / 2));
+        Assert.True(Assert.Single(_ended).State.ToArray().AsSpan().SequenceEqual(CoreCodec.Encode(_machine.State)));
+    }
+
+    [Fact]
+    public void A_state_from_a_peer_is_not_copied()
+    {
+        _machine.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
+        var received = new EncodedState(_machine.State).ToSequence();
+
+        var state = PeerState.Read(new StateUpdate { Snapshot = new EncodedState(received) }, ClusterState.Initial, "a");
+
+        Assert.True(state!.Snapshot.State.FirstSpan.Overlaps(received.FirstSpan));
     }
 
     private static byte[] Change(long generation, params ImmutableArray<string> members)

@@ -153,7 +153,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         var voters = new VoterList(2, [new Voter("n1", "n1:7101")], Ann);
         using (var store = new VoterStore(First, "shop", "n1"))
         {
-            store.Begin(voters, VoterList.First, last, CoreCodec.Encode(state with { Voters = voters }));
+            store.Begin(voters, VoterList.First, last, new EncodedState(state with { Voters = voters }).ToSequence());
             await ResumeBillingAsync(SettingsOf("n1") with { DataDirectory = store.PathOf(2) });
         }
 

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Runtime.CompilerServices;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
@@ -5,6 +7,7 @@ using Failover.Membership;
 using Failover.Operations;
 using Failover.Raft;
 using Failover.Serialization;
+using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -17,12 +20,15 @@ public sealed class ReconfigurableLogTests : IDisposable
     private readonly TempDirectory _directory = new();
     private readonly MemberNetwork.Port _port = new MemberNetwork().Join("a");
     private readonly RecordingObserver _observer = new();
+    private readonly LogRecorder _logs = new();
+    private IReplicatedStateMachine? _fence;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public void Dispose()
     {
         _port.Dispose();
+        _logs.Dispose();
         _directory.Dispose();
     }
 
@@ -69,6 +75,71 @@ public sealed class ReconfigurableLogTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task A_change_keeps_one_encoded_state_and_releases_it_before_the_next_log_reads_its_own()
+    {
+        await using var log = Create(out var voters);
+        using var closes = new ManualResetEventSlim();
+        using var opens = new ManualResetEventSlim();
+        Failpoints.Reached = step =>
+        {
+            if (step == Failpoint.ListEnded)
+            {
+                closes.Wait(Token);
+            }
+            else if (step == Failpoint.NextLogOpening)
+            {
+                opens.Wait(Token);
+            }
+        };
+        try
+        {
+            log.Open();
+            await log.StartAsync(Token);
+            var before = await LeadsAfterAsync(0);
+            var received = ReceiveFinalSnapshot(before);
+            Assert.False(IsCollected(received));
+            Assert.False(TriesToFetchState(log));
+
+            closes.Set();
+            await Eventually.TrueAsync(() => voters.Value.Generation == 2 && IsCollected(received));
+
+            opens.Set();
+            await LeadsAfterAsync(before);
+            Assert.True(TriesToFetchState(log));
+        }
+        finally
+        {
+            closes.Set();
+            opens.Set();
+            Failpoints.Reached = null;
+        }
+    }
+
+    private static bool IsCollected(WeakReference reference)
+    {
+        GC.Collect();
+        return !reference.IsAlive;
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private WeakReference ReceiveFinalSnapshot(long raftTerm)
+    {
+        var position = new LogPosition(9, raftTerm);
+        var sender = new ClusterStateMachine();
+        sender.Apply(position, MoveTo(2));
+        var bytes = CoreCodec.Encode(sender.State);
+        _fence!.Restore(position, bytes);
+        return new WeakReference(bytes);
+    }
+
+    /// <summary>This log has no <see cref="CatchUp"/>, so an attempt fails at once, and is logged as event 1423.</summary>
+    private bool TriesToFetchState(ReconfigurableLog log)
+    {
+        log.OnNewerVoterSetSeen(new IPEndPoint(IPAddress.Loopback, 0));
+        return _logs.TakeIds().Contains(1423);
+    }
+
     private async Task<long> LeadsAfterAsync(long raftTerm)
     {
         await _observer.Changed.UntilAsync(() => _observer.LeadsIn > raftTerm, $"it leads after Raft term {raftTerm}");
@@ -89,11 +160,11 @@ public sealed class ReconfigurableLogTests : IDisposable
         voters = new CurrentVoters(settings.InitialVoters);
         return new ReconfigurableLog(
             settings, voters, new ClusterStateMachine(), new HistoryGuard(), _observer, TimeProvider.System,
-            NullLogger<ReconfigurableLog>.Instance)
+            _logs.CreateLogger<ReconfigurableLog>())
         {
             CreateVoterLog = (consensus, machine) => new RaftLog(
-                consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(), NullLogger<RaftLog>.Instance,
-                TimeProvider.System),
+                consensus, _fence = machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(),
+                NullLogger<RaftLog>.Instance, TimeProvider.System),
             CreateNonVoterLog = (_, _) => throw new InvalidOperationException("It votes."),
             CatchUp = null!,
             Recovery = null!,

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json;
 using Failover.Elections;
 using Failover.Operations;
@@ -150,7 +151,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
             new VoterList(2, [.. cluster.Names.Select(member => new Voter(member, ""))], new OperatorNote("ann", "planned", "k")),
             VoterList.First,
             position,
-            state);
+            new ReadOnlySequence<byte>(state));
         Directory.Move(store.PathOf(2), cluster.SettingsOf(name).DataDirectory);
     }
 
@@ -164,13 +165,14 @@ public sealed class VoterStoreTests : IAsyncDisposable
         }
     }
 
-    private async Task<(LogPosition Position, ReadOnlyMemory<byte> State)> FillAsync()
+    private async Task<(LogPosition Position, ReadOnlySequence<byte> State)> FillAsync()
     {
         var member = await _cluster.StartAsync("m1");
         await _cluster.ProposeAsync("a");
         await _cluster.ProposeAsync("b");
         var storage = member.Log.Storage;
-        var taken = (new LogPosition(storage.LastCommittedEntryIndex, storage.RaftTerm), member.Machine.CreateSnapshot());
+        var state = new ReadOnlySequence<byte>(member.Machine.CreateSnapshot());
+        var taken = (new LogPosition(storage.LastCommittedEntryIndex, storage.RaftTerm), state);
         await _cluster.StopAllAsync();
         return taken;
     }

@@ -72,7 +72,7 @@ public sealed class DirectoryOwnerTests : IDisposable
     {
         using var store = new VoterStore(_path.FullName, "shop", "n1");
         store.CheckOwner(isJoining: true);
-        store.Begin(StoredLog.SecondSet("n1"), VoterList.First, new LogPosition(1, 1), "{}"u8.ToArray());
+        store.Begin(StoredLog.SecondSet("n1"), VoterList.First, new LogPosition(1, 1), new("{}"u8.ToArray()));
     }
 
     private string[] Contents() =>

@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Collections.Concurrent;
-using Failover.Serialization;
 using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -12,9 +10,6 @@ internal sealed class RaftServer : IAsyncDisposable
 {
     /// <summary>The maximum number of concurrent requests per channel, excluding those that need no disk access.</summary>
     private const int MaxRequests = 16;
-
-    /// <summary>The maximum length of a request in bytes, sized for a snapshot.</summary>
-    private const int MaxRequestBytes = 512 * 1024 * 1024;
 
     private readonly RaftNode _node;
     private readonly InboundChannels _inbound;
@@ -68,7 +63,7 @@ internal sealed class RaftServer : IAsyncDisposable
         // Do not block the accept loop.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         using var slots = new SemaphoreSlim(MaxRequests, MaxRequests);
-        var pieces = new Pieces();
+        var pieces = new RequestAssembler();
         var committing = Task.CompletedTask;
         _inbound.OnOpened(channel.Remote.Member);
         try
@@ -155,41 +150,6 @@ internal sealed class RaftServer : IAsyncDisposable
         finally
         {
             slots.Release();
-        }
-    }
-
-    /// <summary>Reassembles a long request from its pieces.</summary>
-    private sealed class Pieces
-    {
-        private SegmentedBuffer _content = new();
-        private long _number;
-
-        public void Add(long number, ReadOnlySpan<byte> piece)
-        {
-            if (number != _number)
-            {
-                (_number, _content) = (number, new SegmentedBuffer());
-            }
-
-            if (_content.Length + piece.Length > MaxRequestBytes)
-            {
-                throw new InvalidDataException($"a Raft message is longer than {MaxRequestBytes} bytes");
-            }
-
-            _content.Append(piece.ToArray());
-        }
-
-        public ReadOnlyMemory<byte> Complete(long number, ReadOnlyMemory<byte> last)
-        {
-            if (number != _number || _content.Length == 0)
-            {
-                return last;
-            }
-
-            Add(number, last.Span);
-            var whole = _content.Content.ToArray();
-            _content = new SegmentedBuffer();
-            return whole;
         }
     }
 }
