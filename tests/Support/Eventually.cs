@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.TestSupport;
@@ -8,9 +9,10 @@ internal static class Eventually
     /// <summary>Long enough for a busy machine. Only a failing test waits this long.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    /// <summary>Polls a condition that is cheap to evaluate.</summary>
-    public static Task TrueAsync(Func<bool> condition, Func<string>? otherwise = null) =>
-        PollAsync(() => Task.FromResult(condition()), TimeSpan.FromMilliseconds(1), otherwise ?? (() => "the condition is false"));
+    /// <summary>Polls a condition that is cheap to evaluate. A timeout reports its source text, and the result of <c>otherwise</c>.</summary>
+    public static Task TrueAsync(
+        Func<bool> condition, Func<string>? otherwise = null, [CallerArgumentExpression(nameof(condition))] string expression = "") =>
+        PollAsync(() => Task.FromResult(condition()), TimeSpan.FromMilliseconds(1), () => $"{expression} is false. {otherwise?.Invoke()}");
 
     /// <summary>Polls a condition that needs I/O.</summary>
     public static Task TrueAsync(string what, Func<Task<bool>> condition) =>
