@@ -1,4 +1,4 @@
-# Runs the README's two commands on each supported operating system. The full checks are in .ci/run, which needs root on Debian or Ubuntu.
+# Runs the demo and all test projects on each supported operating system. The full checks are in ci.yml.
 name: Platforms
 
 on:
