@@ -1,4 +1,4 @@
-# Shared by run and long: installs what the tests need, and runs the README's test command.
+# Shared by run and long: installs what the tests need, runs them, and counts the results.
 # shellcheck shell=bash
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
@@ -96,14 +96,7 @@ record_tests() {
     tee -a "$scratch/log"
 }
 
-# run_tests MINUTES runs the README's test command.
-run_tests() {
-  local command
-  read -ra command < <(sed -n 's|^\(dotnet test[^#]*\).*|\1|p' README.md)
-  [ "${#command[@]}" -gt 0 ] || { echo "README.md has no line that starts with 'dotnet test'"; return 1; }
-  echo "${command[*]}"
-  record_tests "$1" "${command[@]}"
-}
+test_projects() { grep -l '"xunit.v3"' tests/*/*.csproj | cut -d / -f 2; }
 
 # wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project. A program counts as one test.
 wine_run() {
