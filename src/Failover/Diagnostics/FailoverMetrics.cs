@@ -107,7 +107,7 @@ internal sealed class FailoverMetrics : IDisposable
             "Voters that may still fail before the cluster loses its majority.");
         _meter.CreateObservableGauge("failover.lease.remaining", ObserveLease, "s", "Remaining time of this member's lease.");
         _meter.CreateObservableGauge(
-            "failover.certificate.remaining", ObserveCertificate, "s", "Time until the earliest expiry in this member's certificate chain.");
+            "failover.certificate.remaining", ObserveCertificate, "s", "Time until the earliest expiry in the certificate chain.");
         _meter.CreateObservableGauge(
             "failover.certificate.lifetime", ObserveLifetime, "s", "Time from the certificate's start to its chain's earliest expiry.");
     }
