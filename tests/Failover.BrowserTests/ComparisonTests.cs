@@ -23,6 +23,23 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     public Task Killing_the_leader_shows_the_result_of_each_cluster_and_adds_a_row() =>
         An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "was killed", true);
 
+    [CiFact]
+    public async Task A_killed_leader_stays_down_until_its_successor_is_approved()
+    {
+        await using var view = await chromium.OpenAsync(1280, height: 800);
+        var page = await OpenAsync(view);
+        await page.HoldFaultsAsync(seconds: 1);
+        await page.RunAsync("kill-leader");
+
+        await Expect(page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^([3-9]\.\d|\d\d+) s$"));
+        await Expect(page.Page.Locator(".members .hurt")).ToContainTextAsync(["down", "down"]);
+
+        await page.ApproveUntilAsync(page.Next);
+        await page.SettleAsync();
+        await Expect(page.Page.Locator(".members .hurt")).ToHaveCountAsync(0);
+        await CheckNothingLostAsync();
+    }
+
     [LongTheory]
     [InlineData("hang-leader", "Freeze the leader", "frozen", "was frozen", true)]
     [InlineData("cut-leader", "Partition the leader", "partitioned", "was partitioned from the other members", true)]
@@ -107,6 +124,9 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
         await Expect(page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
         await Expect(page.Page.Locator("#about")).ToHaveTextAsync("Experiment 1 · Kill the leader");
+        await page.Page.Locator("#report").ClickAsync();
+        await Expect(page.Page.Locator("#ask")).ToBeVisibleAsync();
+        await Expect(page.Page.Locator("#totals, #today, #year .answer")).ToHaveCountAsync(0);
     }
 
     [CiFact]
@@ -166,7 +186,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
         await page.Page.Locator("#report").ClickAsync();
         await Expect(page.Page.Locator("#year .answer")).Not.ToHaveCountAsync(0);
-        await Expect(page.Page.Locator("#year .marktext")).ToContainTextAsync("class median");
+        await Expect(page.Page.Locator("#year .median")).ToContainTextAsync("class median");
         projector.AssertClean();
     }
 

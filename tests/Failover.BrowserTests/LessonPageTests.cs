@@ -202,6 +202,43 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_phone_asks_for_another_vote_when_the_request_was_revised()
+    {
+        var state = _lesson["tie"]!["phone"]!;
+        var own = state["own"]!["columns"]![1]!;
+        var notice = _view.Page.GetByText("Vote again");
+        own["hasVotedOnRequest"] = true;
+        await _view.ShowOnAsync(390, 844, ColorScheme.Light);
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+        await ShowAsync(state);
+        await Expect(notice).ToBeHiddenAsync();
+
+        own["vote"] = null;
+        await ShowAsync(state);
+
+        await Expect(notice).ToBeInViewportAsync();
+        await Expect(_page.Button("Approve")).ToBeInViewportAsync();
+        await _view.ScreenshotAsync("lesson-phone-vote-again");
+    }
+
+    [Fact]
+    public async Task A_phone_asks_for_another_vote_when_a_revision_overtook_its_vote()
+    {
+        var state = _lesson["crash request"]!["phone"]!;
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+        await _view.Page.RouteAsync("**/vote", route => route.FulfillAsync(new() { Status = 409 }));
+        await ShowAsync(state);
+        await Expect(_view.Page.GetByText("Vote again")).ToBeHiddenAsync();
+        await _page.Button("Approve").ClickAsync();
+        await Expect(_view.Page.Locator("#state")).ToContainTextAsync("too late");
+
+        state["lesson"]!["columns"]![1]!["request"]!["revision"] = 99;
+        await ShowAsync(state);
+
+        await Expect(_view.Page.GetByText("Vote again")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task A_phone_fits_every_state_and_shows_the_question_of_the_projector()
     {
         await _view.ShowOnAsync(390, 844, ColorScheme.Light);
@@ -271,7 +308,8 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         await Expect(_view.Page.Locator("#ask")).ToBeVisibleAsync();
         Assert.DoesNotMatch("loses le|approval pays off", await _view.Page.Locator("body").InnerTextAsync());
         await Expect(_view.Page.Locator(".policy.delay")).ToContainTextAsync("Waits 15 s for the leader to return");
-        await Expect(_view.Page.Locator(".policy.approval")).ToContainTextAsync("An operator approves after 4 s.");
+        await Expect(_view.Page.Locator(".policy.approval")).ToContainTextAsync("An operator approves after 5 min.");
+        await Expect(_view.Page.Locator("#reaction")).ToBeInViewportAsync();
         await _view.ScreenshotAsync("lesson-report-question");
 
         await _view.Page.Locator("#price").FillAsync("1");
@@ -287,9 +325,15 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         }
 
         await _view.ShowOnAsync(1280, 800, ColorScheme.Light);
+        var approval = _view.Page.Locator(".policy.approval .minutes");
+        var atFiveMinutes = await approval.TextContentAsync();
+        await _view.Page.Locator("#reaction").FillAsync("71");
+        await Expect(_view.Page.Locator(".policy.approval")).ToContainTextAsync("An operator approves after 15 min.");
+        await Expect(approval).Not.ToHaveTextAsync(atFiveMinutes!);
+
         await _view.Page.Locator("summary").ClickAsync();
         await Expect(_view.Page.Locator("#today")).ToBeVisibleAsync();
-        await Expect(_view.Page.Locator("#year .marktext")).ToHaveTextAsync("class median: 4 s");
+        await Expect(_view.Page.Locator("#year .median")).ToHaveTextAsync("class median: 4 s");
         await _view.ScreenshotAsync("lesson-report-details", fullPage: false);
     }
 

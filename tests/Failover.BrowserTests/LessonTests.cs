@@ -184,8 +184,9 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await PredictAsync(LessonPath.Steps[0], "crash");
         await _page.StartAsync();
 
-        // The operator needs a few seconds to react, as in a classroom.
-        await Expect(_page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^([2-9]\.\d|\d\d+) s$"));
+        // A class discusses for half a minute, which is much longer than the fault's minimum duration.
+        await Expect(_page.Approval.Locator(".result .figure")).ToHaveTextAsync(new Regex(@"^[3-9]\d s$"));
+        await Expect(_page.Approval.Locator(".members .hurt")).ToContainTextAsync("down");
         await InspectAsync("crash request");
         await VoteUntilAsync(_ => "approve", _page.Next);
         await InspectAsync("crash rejoining");

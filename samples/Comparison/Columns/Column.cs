@@ -52,6 +52,7 @@ internal sealed class Column : IAsyncDisposable
         Cluster = new DispatchCluster(
             Members, Links, [$"--Failover:ClusterId={mode.Key}", "--TaskDispatch:RecordDetails=true", .. Timings, .. mode.Settings]);
         _fence = new FenceSwitch(Cluster.ConnectionString);
+        Counter = new WorkCounter(Cluster.ConnectionString);
         _records = new RecordFollower(Cluster.RecordDirectory);
         _client = new ClusterClient(Cluster, name => Note(name) is not ("frozen" or "partitioned" or "down"));
         State = new ReportedState(Members, Log);
@@ -77,14 +78,11 @@ internal sealed class Column : IAsyncDisposable
     /// <summary>The cluster's state as of the last poll.</summary>
     public ReportedState State { get; }
 
-    /// <summary>The latest task counts, or null before the first sample.</summary>
-    public WorkCount? Counted { get; private set; }
+    /// <summary>The task counts since the cluster started, as of the last sample.</summary>
+    public WorkCounter Counter { get; }
 
     /// <summary>How many tasks were done since the counters began, as of the last sample.</summary>
-    public long Done => (Counted?.Counts.Done ?? 0) - _doneBefore;
-
-    /// <summary>The late writes since the cluster started, as of the last sample.</summary>
-    public LateWrites LateWrites { get; set; }
+    public long Done => Counter.Done - _doneBefore;
 
     /// <summary>Measures how overloaded the machine is.</summary>
     public TimerDelay TimerDelay { get; } = new(WatchInterval);
@@ -152,10 +150,11 @@ internal sealed class Column : IAsyncDisposable
         Log.Add("Measurement started");
     }
 
-    /// <summary>Fills any vacancy, then resets the counters and the cluster's count of automatic promotions.</summary>
+    /// <summary>Fills any vacancy, then resets the fence, the counters and the cluster's count of automatic promotions.</summary>
     public async Task StartOverAsync(CancellationToken cancellationToken)
     {
         await FillVacancyAsync(cancellationToken);
+        await SetFenceAsync(isOn: true, cancellationToken);
         if (State.Policy is { } policy)
         {
             await _client.SetPolicyAsync(policy, "the comparison starts over", cancellationToken);
@@ -229,8 +228,11 @@ internal sealed class Column : IAsyncDisposable
     /// <summary>Turns the database's fencing on or off.</summary>
     public async Task SetFenceAsync(bool isOn, CancellationToken cancellationToken)
     {
-        await _fence.SetAsync(isOn, cancellationToken);
-        Log.Add(isOn ? "Fence on: the database rejects stale terms" : "Fence off: the database accepts writes in any term");
+        if (isOn != _fence.IsOn)
+        {
+            await _fence.SetAsync(isOn, cancellationToken);
+            Log.Add(isOn ? "Fence on: the database rejects stale terms" : "Fence off: the database accepts writes in any term");
+        }
     }
 
     /// <summary>Promotes a member manually to fill a vacancy.</summary>
@@ -311,15 +313,10 @@ internal sealed class Column : IAsyncDisposable
 
     private async Task SampleAsync(CancellationToken cancellationToken)
     {
-        // Read the acknowledged count first, so that a task acknowledged in between does not appear to be lost.
-        var acknowledged = _feed?.Acknowledged ?? 0;
         try
         {
-            var counts = await Cluster.Store.CountAsync(cancellationToken);
-            Counted = new WorkCount(counts, acknowledged);
-            await _fence.CountAsync(cancellationToken);
-            LateWrites = new LateWrites(_fence.RecordedByReplaced, counts.RefusedWrites);
-            Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Generated ?? 0, counts.Done));
+            await Counter.UpdateAsync(_feed?.Acknowledged ?? 0, cancellationToken);
+            Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Generated ?? 0, Counter.Done));
         }
         catch (System.Data.Common.DbException)
         {

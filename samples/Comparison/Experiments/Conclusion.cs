@@ -78,7 +78,7 @@ internal static class Conclusion
                 "This time, yes: no renewal succeeded for a whole lease.",
             FaultKind.LossyLinks or FaultKind.SlowLinks or FaultKind.OverloadLeader =>
                 "No. The leader stays as long as one renewal succeeds within each lease, however slowly it works.",
-            _ when columns.Any(column => column.Counted?.Lost > 0) => "A task was lost. This is a bug: please report it.",
+            _ when columns.Any(column => column.Counter.Lost > 0) => "A task was lost. This is a bug: please report it.",
             _ => "No. The term and all acknowledged tasks are on disk, so the work continues where it stopped.",
         };
     }
@@ -101,12 +101,13 @@ internal static class Conclusion
         if (figures.Any(mode => mode.LateWrites.Accepted > 0))
         {
             return "Yes. The old leader had already checked its lease, so it wrote when it resumed, and a task was done twice. " +
-                "A lease alone cannot prevent that.";
+                "An approved successor has the same risk.";
         }
 
         if (figures.Any(mode => mode.LateWrites.Rejected > 0))
         {
-            return "Yes. The late write carried an older term than the database had stored, so it was rejected.";
+            return "Yes. The late write carried an older term than the database had stored, so it was rejected. " +
+                "An approved successor has the same risk, and also needs the fence.";
         }
 
         return isOverdue ? "No late write occurred this time. It takes a replaced leader with a write pending. Run it again." : null;

@@ -122,7 +122,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             : experiment.Ended is null;
     }
 
-    private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.LateWrites)];
+    private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.Counter.LateWrites)];
 
     private ExperimentResult Result(Experiment experiment, long now)
     {

@@ -10,7 +10,7 @@ internal static class FaultCatalog
             Label = "Crash",
             Asks = "How long will each cluster have no leader?",
             IsYesOrNo = false,
-            Setup = "The leader's process is killed in every cluster at the same time, and restarts after 12 s.",
+            Setup = "The leader's process is killed in every cluster at the same time, and stays down until you have decided.",
             Watch = "The process has exited, and the other members can confirm it. Which cluster has a new leader at once, and which " +
                 "one waits for you?",
             MaxVacancySeconds = 2.5,

@@ -25,7 +25,6 @@ internal sealed class Classroom
     private readonly Dictionary<Ballot, Dictionary<string, Vote>> _votes = [];
     private readonly HashSet<Ballot> _executed = [];
     private readonly Dictionary<IPAddress, int> _wrongCodes = [];
-    private readonly List<double> _reactions = [];
     private long _windowBegan;
 
     /// <summary>Four digits, new for each lesson.</summary>
@@ -43,17 +42,8 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>All reaction times of the lesson, in seconds.</summary>
-    public IReadOnlyList<double> Reactions
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return [.. _reactions];
-            }
-        }
-    }
+    /// <summary>The reaction times of the votes to approve or reject, in seconds.</summary>
+    public IReadOnlyList<double> Reactions => [.. Votes().Where(vote => !vote.Waits).Select(vote => vote.ReactionSeconds)];
 
     /// <summary>Admits a phone. Returns the secret that identifies it from now on, or the reason for the rejection.</summary>
     public (string? Phone, string? Error) Join(string code, IPAddress from)
@@ -137,12 +127,7 @@ internal sealed class Classroom
             }
 
             var now = BootClock.NowNanoseconds;
-            var vote = votes[phone] = new Vote(choice, now, (now - openedAt) / 1e9);
-            if (!vote.Waits)
-            {
-                _reactions.Add(vote.ReactionSeconds);
-            }
-
+            votes[phone] = new Vote(choice, now, (now - openedAt) / 1e9);
             return true;
         }
     }
@@ -169,12 +154,12 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Returns all votes for one cluster.</summary>
-    public IReadOnlyList<Vote> Votes(string mode)
+    /// <summary>Returns the votes for one cluster, or for all clusters if the mode is null.</summary>
+    public IReadOnlyList<Vote> Votes(string? mode = null)
     {
         lock (_lock)
         {
-            return [.. _votes.Where(entry => entry.Key.Mode == mode).SelectMany(entry => entry.Value.Values)];
+            return [.. _votes.Where(entry => mode is null || entry.Key.Mode == mode).SelectMany(entry => entry.Value.Values)];
         }
     }
 
@@ -225,7 +210,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Clears the votes. Joined phones and reaction times are kept.</summary>
+    /// <summary>Clears the votes. The phones stay joined.</summary>
     public void StartOver()
     {
         lock (_lock)

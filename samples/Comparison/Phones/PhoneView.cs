@@ -58,6 +58,7 @@ internal sealed class PhoneView
             {
                 Guess = _question.Answers.TryGetValue((phone, cluster.Mode), out var guess) ? guess : (Guess?)null,
                 Vote = VoteOf(phone, cluster),
+                HasVotedOnRequest = cluster.Request is { } request && _classroom.Own(cluster.Mode, request.Number, phone) is not null,
             }),
         };
         return $$"""{"lesson":{{_shared}},"own":{{JsonSerializer.Serialize(own, JsonSerializerOptions.Web)}}}""";

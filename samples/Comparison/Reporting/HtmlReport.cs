@@ -67,10 +67,7 @@ internal static class HtmlReport
 
     private static string YearPlot(Report report)
     {
-        const int Points = 400;
-        var reactions = Enumerable.Range(0, Points + 1)
-            .Select(i => Report.FromSeconds * Math.Pow(Report.ToSeconds / Report.FromSeconds, i / (double)Points))
-            .ToArray();
+        var reactions = Report.SampleReactions(steps: 400);
         var year = report.Year;
         var lines = report.Modes.Select(mode =>
                 (mode.Key, Points: reactions.Select(reaction => (X: reaction, Y: year.Of(mode.Key, reaction).LossMinutes)).ToArray()))
@@ -163,8 +160,9 @@ internal static class HtmlReport
         h1{font-size:1.9rem;line-height:1.2;margin:0 0 1rem}h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
         small{color:var(--soft);font-weight:400;font-size:.8em}
         #ask p{margin:0}#ask h2{font-size:1.7rem;line-height:1.2;margin:1.1rem 0 .2rem}
-        .cost{display:flex;align-items:center;gap:1rem}.cost input{flex:1;min-width:0;height:2rem}
-        .cost output{width:9rem;white-space:nowrap;font-size:2rem;font-weight:700;text-align:right}
+        .slider{display:flex;align-items:center;gap:1rem}.slider input{flex:1;min-width:0;height:2rem}
+        .slider label{width:22rem;font-weight:700}
+        .slider output{width:9rem;white-space:nowrap;font-size:2rem;line-height:1.2;font-weight:700;text-align:right}
         #ask .caption{display:flex;flex-wrap:wrap;gap:0 1.5rem;margin:.6rem 0 .1rem;color:var(--soft)}.caption b{margin-right:auto}
         .policy{display:grid;grid-template-columns:minmax(0,1fr) 5.5rem;gap:0 1rem;align-items:center;padding:.3rem 0;line-height:1.3}
         .policy b{display:block;color:var(--c);font-size:1.25rem}.policy p:first-child{grid-column:1/-1}
@@ -192,7 +190,7 @@ internal static class HtmlReport
         .key{display:inline-block;width:1.4rem;height:.25rem;background:var(--c);margin:0 .4rem .2rem 0}
         .legend>span{display:inline-block;margin-right:1rem}
         @media(max-width:30rem){.label,.marktext{font-size:17px}.price{display:block}.price label{display:block}
-          .price input{width:calc(100% - 5rem);vertical-align:middle}}
+          .price input{width:calc(100% - 5rem);vertical-align:middle}.slider{flex-wrap:wrap;row-gap:0}.slider label{width:100%}}
         figure{margin:1rem 0}figcaption{font-size:.9rem;color:var(--soft)}figcaption b{color:var(--ink)}
         footer{color:var(--soft);margin-top:2rem;font-size:.85rem}
         """;

@@ -19,6 +19,9 @@ internal sealed record Report(
 
     public const double ToSeconds = 4 * 3600;
 
+    /// <summary>The reaction time that the year assumes at first. Unlike a class, an operator on call does not watch the screen.</summary>
+    public const double ReactionSeconds = 5 * 60;
+
     public const string DelayTitle = "Automatic after a delay";
 
     public YearlyProjection Year => new(Outcomes, Script.Year);
@@ -43,6 +46,10 @@ internal sealed record Report(
         .Concat(NotMeasured)
         .OfType<string>();
 
+    /// <summary>Returns reaction times that divide the plot's logarithmic axis into equal steps.</summary>
+    public static double[] SampleReactions(int steps) =>
+        [.. Enumerable.Range(0, steps + 1).Select(i => FromSeconds * Math.Pow(ToSeconds / FromSeconds, i / (double)steps))];
+
     public string Title(string mode) => Modes.Single(found => found.Key == mode).Title;
 
     /// <summary>Returns the summary. It names no winner, because that depends on the cost of a false promotion.</summary>
@@ -53,10 +60,10 @@ internal sealed record Report(
             return "No fault has a yearly rate, so there is no yearly projection.";
         }
 
-        var reaction = Script.Operator.MedianSeconds;
-        var (automatic, approval) = (Year.Of(PromotionMode.Automatic.Key, reaction), Year.Of(PromotionMode.Approval.Key, reaction));
+        var automatic = Year.Of(PromotionMode.Automatic.Key, ReactionSeconds);
+        var approval = Year.Of(PromotionMode.Approval.Key, ReactionSeconds);
         var delayed = Year.AfterDelay();
-        return $"{BreakEven(reaction)} Yearly downtime: {Words.Number(automatic.DowntimeMinutes)} minutes with automatic, " +
+        return $"{BreakEven()} Yearly downtime: {Words.Number(automatic.DowntimeMinutes)} minutes with automatic, " +
             $"{Words.Number(approval.DowntimeMinutes)} with operator-approved, {Words.Number(delayed.DowntimeMinutes)} with automatic " +
             $"after {Words.Time(Script.Year.DelaySeconds)}; " +
             FormattableString.Invariant(
@@ -65,10 +72,10 @@ internal sealed record Report(
     }
 
     /// <summary>Describes the minimum cost of a false promotion at which approval pays off.</summary>
-    private string BreakEven(double reactionSeconds)
+    private string BreakEven()
     {
-        var who = $"With an operator reaction time of {Words.Time(reactionSeconds)}";
-        return Year.BreakEvenSeconds(PromotionMode.Automatic.Key, PromotionMode.Approval.Key, reactionSeconds) switch
+        var who = $"With an operator reaction time of {Words.Time(ReactionSeconds)}";
+        return Year.BreakEvenSeconds(PromotionMode.Automatic.Key, PromotionMode.Approval.Key, ReactionSeconds) switch
         {
             null => $"{who}, approval prevents no false promotions here, so automatic is better at any cost.",
             <= 0 => $"{who}, approval pays off at any cost, because it causes fewer false promotions and no more downtime.",

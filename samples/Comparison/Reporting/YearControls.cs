@@ -8,24 +8,24 @@ namespace Comparison.Reporting;
 /// <summary>The report's controls: the cost of a false promotion, the reaction time, the delay and the freeze duration.</summary>
 internal static class YearControls
 {
-    /// <summary>The number of reaction times sampled for each curve.</summary>
-    private const int Points = 120;
-
     /// <summary>Losses within this share of each other count as equal, because the measurements vary by more.</summary>
     private const double Tie = 0.1;
 
     private static readonly string Code = PageFiles.Read("report/year.js");
 
-    /// <summary>Returns the first screen: the cost slider, and a bar for each policy. All are described before any of them wins.</summary>
+    /// <summary>Returns the first screen: two sliders, and a bar for each policy. All are described before any of them wins.</summary>
     public static string Ask(Report report) => $"""
-        <section id="ask"><h2><label for="price">What does one false promotion cost you?</label></h2>
+        <section id="ask"><h2>What does one false promotion cost you?</h2>
         <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Choose the downtime that
         would be just as bad.</p>
-        <p class="cost"><input type="range" id="price" min="0" max="100" step="1"><output class="price-words">0 s</output></p>
+        <p class="slider"><label for="price">Cost of one false promotion</label>
+        <input type="range" id="price" min="0" max="100" step="1"><output class="price-words">0 s</output></p>
+        <p class="slider"><label for="reaction">Operator reaction time, day and night</label>
+        <input type="range" id="reaction" min="0" max="100" step="1">{Reaction()}</p>
         <p class="caption"><b>Minutes lost per year</b><span><span class="key downtime"></span>Without a leader</span>
         <span><span class="key mistakes"></span>Cost of false promotions</span></p>
         {Policy(PromotionMode.Automatic.Key, PromotionMode.Automatic.Title, PromotionMode.Automatic.Says)}
-        {Policy(PromotionMode.Approval.Key, PromotionMode.Approval.Title, $"An operator approves after {Reaction(report)}.")}
+        {Policy(PromotionMode.Approval.Key, PromotionMode.Approval.Title, $"An operator approves after {Reaction()}.")}
         <p class="caption"><b>Two further policies</b></p>
         {Policy("delay", Report.DelayTitle, $"Waits {Delay(report)} for the leader to return, then promotes by itself.")}
         {Policy(PromotionMode.Limits.Key, PromotionMode.Limits.Title, PromotionMode.Limits.Says)}
@@ -35,9 +35,6 @@ internal static class YearControls
     /// <summary>Returns the sliders for the other assumptions.</summary>
     public static string Write(Report report) => $"""
         <div class="price">
-        <label for="reaction">Operator reaction time</label>
-        <input type="range" id="reaction" min="0" max="100" step="1">
-        {Reaction(report)}
         <label for="delay">Delay before promoting</label>
         <input type="range" id="delay" min="0" max="100" step="1">
         {Delay(report)}
@@ -50,14 +47,12 @@ internal static class YearControls
     /// </summary>
     public static string Script(Report report)
     {
-        var reactions = Enumerable.Range(0, Points + 1)
-            .Select(i => Report.FromSeconds * Math.Pow(Report.ToSeconds / Report.FromSeconds, i / (double)Points))
-            .ToArray();
+        var reactions = Report.SampleReactions(steps: 120);
         var figures = new
         {
             tie = Tie,
             delay = report.Script.Year.DelaySeconds,
-            reaction = report.Script.Operator.MedianSeconds,
+            reaction = Report.ReactionSeconds,
             reactions = reactions.Select(Round),
             freezes = report.FreezeChoices.Select(choice => new
             {
@@ -79,8 +74,7 @@ internal static class YearControls
         <p class="bar"><i class="downtime"></i><i class="mistakes"></i></p><p class="minutes"></p></div>
         """;
 
-    private static string Reaction(Report report) =>
-        $"<output class=\"reaction-words\">{Words.Time(report.Script.Operator.MedianSeconds)}</output>";
+    private static string Reaction() => $"<output class=\"reaction-words\">{Words.Time(Report.ReactionSeconds)}</output>";
 
     private static string Delay(Report report) => $"<output class=\"delay-words\">{Words.Time(report.Script.Year.DelaySeconds)}</output>";
 

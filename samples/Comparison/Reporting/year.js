@@ -63,9 +63,10 @@ function draw(price, reaction, delay) {
   const delayed = yOf(lossAt(approval, delay, price));
   if (delayed >= TOP) element('polyline', { class: 'line delay', points: `${LEFT},${delayed} ${RIGHT},${delayed}` });
   for (const answer of answers) element('line', { class: 'answer', x1: xOf(answer), x2: xOf(answer), y1: BOTTOM - 16, y2: BOTTOM });
+  if (answers.length) element('text', { class: 'marktext median', x: xOf(median), y: BOTTOM - 20 }, `class median: ${words(median)}`);
   element('line', { class: 'mark', x1: xOf(reaction), x2: xOf(reaction), y1: TOP, y2: BOTTOM });
   const isRight = xOf(reaction) < (LEFT + RIGHT) / 2;
-  element('text', { class: 'marktext', x: xOf(reaction) + (isRight ? 5 : -5), y: TOP + 12, 'text-anchor': isRight ? 'start' : 'end' }, reaction === median ? `class median: ${words(reaction)}` : `reaction time: ${words(reaction)}`);
+  element('text', { class: 'marktext', x: xOf(reaction) + (isRight ? 5 : -5), y: TOP + 12, 'text-anchor': isRight ? 'start' : 'end' }, `reaction time: ${words(reaction)}`);
 }
 
 function verdictOf(price, reaction, delay) {
@@ -100,7 +101,7 @@ function show({ price, reaction, delay }, hasVerdict = true) {
 }
 
 if (plot && automatic && approval) {
-  const chosen = { price: 0, reaction: median ?? figures.reaction, delay: figures.delay };
+  const chosen = { price: 0, reaction: figures.reaction, delay: figures.delay };
   for (const [name, valueOf, most] of [['price', priceOf, MOST_PRICE], ['reaction', reactionOf, MOST_REACTION], ['delay', reactionOf, MOST_REACTION]]) {
     $(name).value = placeOf(chosen[name], most);
     $(name).addEventListener('input', event => show(Object.assign(chosen, { [name]: valueOf(Number(event.target.value)) })));

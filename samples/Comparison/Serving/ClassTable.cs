@@ -53,15 +53,12 @@ internal static class ClassTable
             $"<td>{(approve + reject + wait == 0 ? "" : $"{approve} approve, {reject} reject, {wait} wait")}</td></tr>";
     }
 
-    private static string? WhyExcluded(ExperimentResult result)
+    private static string? WhyExcluded(ExperimentResult result) => LessonPath.Find(result.Key) switch
     {
-        if (result.Key == FaultCatalog.Of(FaultKind.LoseMajority).Key)
-        {
-            return "no operator can affect it";
-        }
-
-        return result.IsDisturbed ? "disturbed" : null;
-    }
+        { Kind: FaultKind.LoseMajority } => "no operator can affect it",
+        { IsAboutFence: true } => "it tests the fence, not the policy",
+        _ => result.IsDisturbed ? "disturbed" : null,
+    };
 
     private static string Cell(ExperimentFigures figures)
     {

@@ -33,32 +33,14 @@ internal sealed record ColumnSnapshot
 
     public required IReadOnlyList<MemberSnapshot> Members { get; init; }
 
-    /// <summary>Tasks done in each second, the newest last.</summary>
-    public required IReadOnlyList<double> PerSecond { get; init; }
-
-    /// <summary>How long ago the newest of those seconds ended.</summary>
-    public required double PerSecondAgo { get; init; }
-
-    /// <summary>The vacancies in the plot: from and to, in seconds before now.</summary>
-    public required IReadOnlyList<IReadOnlyList<double>> Vacancies { get; init; }
-
-    /// <summary>The leaderships in the plot.</summary>
-    public required IReadOnlyList<LeadershipSnapshot> Led { get; init; }
-
-    /// <summary>The coordinators in the plot.</summary>
-    public required IReadOnlyList<LeadershipSnapshot> Coordinators { get; init; }
-
-    /// <summary>The leases in the plot.</summary>
-    public required IReadOnlyList<LeaseSnapshot> Leases { get; init; }
+    /// <summary>The plot that ends now.</summary>
+    public required Timeline Live { get; init; }
 
     /// <summary>The lease that is about to expire, or null.</summary>
     public required Countdown? Countdown { get; init; }
 
     /// <summary>The Raft election of the latest experiment, or null if there was none.</summary>
     public required Replay? Replay { get; init; }
-
-    /// <summary>The votes within the plot's time span.</summary>
-    public required IReadOnlyList<VoteSnapshot> Votes { get; init; }
 
     /// <summary>The plot of the latest experiment, or null before the first.</summary>
     public required Timeline? Experiment { get; init; }
@@ -94,8 +76,6 @@ internal sealed record ColumnSnapshot
         var vacantSince = secret is null ? last?.Ended : reportedVacantSince;
         var vacantSeconds = Math.Max(0, now - (vacantSince ?? now)) / 1e9;
         var leader = vacantSince is null && !isCovered ? last?.Instance.Member : null;
-        var live = Plot(now, PlotSeconds);
-        var counted = column.Counted;
         return new ColumnSnapshot
         {
             Mode = column.Mode.Key,
@@ -105,18 +85,12 @@ internal sealed record ColumnSnapshot
             Term = last?.Term ?? 0,
             VacantSeconds = vacantSeconds,
             Done = column.Done,
-            Lost = counted?.Lost ?? 0,
-            RecordedTwice = counted?.Counts.RecordedTwice ?? 0,
+            Lost = column.Counter.Lost,
+            RecordedTwice = column.Counter.RecordedTwice,
             Members = isCovered ? [] : [.. column.Cluster.Names.Select(Describe)],
-            PerSecond = live.PerSecond,
-            PerSecondAgo = live.PerSecondAgo,
-            Vacancies = live.Vacancies,
-            Led = live.Led,
-            Coordinators = live.Coordinators,
-            Leases = live.Leases,
+            Live = Plot(now, PlotSeconds),
             Countdown = secret is null ? Countdown.Of(column, now) : null,
             Replay = window is null || secret is not null ? null : column.FindReplay(window.Experiment.Began, window.End),
-            Votes = live.Votes,
             Experiment = window is null ? null : Plot(window.End, window.Seconds),
             IsCovered = isCovered,
             Tally = Ballot.Of(column) is { } ballot ? classroom?.Count(ballot) : null,

@@ -12,12 +12,12 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     /// <summary>A member's crash can be confirmed only after the connections to it have been open for a moment.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stop = new();
-    private readonly List<ClassResult> _before = [];
     private Task _injection = Task.CompletedTask;
     private TaskCompletionSource _endEarly = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private bool _hasFence = true;
 
     public IReadOnlyList<Column> Columns { get; } = columns;
 
@@ -139,16 +139,11 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         }
     }
 
-    /// <summary>Returns all results of the lesson, including those from before a reset.</summary>
-    public IReadOnlyList<ClassResult> Today()
-    {
-        lock (_lock)
-        {
-            return [.. _before, .. Current()];
-        }
-    }
+    /// <summary>Returns the results since the last reset, with the class's votes.</summary>
+    public IReadOnlyList<ClassResult> Today() =>
+        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Choice))], BootClock.NowNanoseconds);
 
-    /// <summary>Resets the results and counters. Returns false during startup or while a fault is active.</summary>
+    /// <summary>Resets the lesson, but keeps the phones joined. Returns false during startup or while a fault is active.</summary>
     public async Task<bool> TryStartOverAsync(CancellationToken cancellationToken)
     {
         lock (_lock)
@@ -158,10 +153,9 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
                 return false;
             }
 
-            _before.AddRange(Current());
             Experiments.Clear();
             Classroom?.StartOver();
-            Question = Question.Select(LessonPath.Steps[0], seconds: null);
+            Question = new Question(LessonPath.Steps[0]);
         }
 
         await Task.WhenAll(Columns.Select(column => column.StartOverAsync(cancellationToken)));
@@ -175,19 +169,22 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private IReadOnlyList<ClassResult> Current() =>
-        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Choice))], BootClock.NowNanoseconds);
+    /// <summary>Extends a crash until every cluster has a leader, because a restarted leader would resume without approval.</summary>
+    private async Task WaitForSuccessorsAsync(TimeSpan minDuration, Task endEarly)
+    {
+        await Task.WhenAny(Task.Delay(minDuration, TimeProvider.System, _stop.Token), endEarly);
+        while (!endEarly.IsCompleted && Columns.Any(column => column.Leader is null))
+        {
+            await Task.Delay(PollInterval, TimeProvider.System, _stop.Token);
+        }
+    }
 
     private async Task InjectAsync(FaultInfo fault, TimeSpan duration, Task endEarly)
     {
         try
         {
             // The fence stays as it is after the fault, because the late write arrives then.
-            if (fault.HasFence != _hasFence)
-            {
-                await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(fault.HasFence, _stop.Token)));
-                _hasFence = fault.HasFence;
-            }
+            await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(fault.HasFence, _stop.Token)));
 
             if (fault.IsAboutRaft
                 && (await Task.WhenAll(Columns.Select(column => column.Faults.SeparateRolesAsync(_stop.Token)))).Contains(true))
@@ -197,7 +194,14 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
                 Experiments.Postpone(BootClock.NowNanoseconds);
             }
 
-            await Task.WhenAll(Columns.Select(column => column.Faults.ApplyAsync(fault.Kind, duration, endEarly, _stop.Token)));
+            var end = endEarly;
+            if (fault.Kind == FaultKind.KillLeader && Playing != Surprise.Info)
+            {
+                end = WaitForSuccessorsAsync(duration, endEarly);
+                duration = Timeout.InfiniteTimeSpan;
+            }
+
+            await Task.WhenAll(Columns.Select(column => column.Faults.ApplyAsync(fault.Kind, duration, end, _stop.Token)));
         }
         catch (Exception error) when (error is OperationCanceledException or TimeoutException)
         {

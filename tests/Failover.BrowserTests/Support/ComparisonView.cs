@@ -70,10 +70,10 @@ internal sealed class ComparisonView(WatchedPage view)
         await Expect(Page.Locator("#seconds [aria-current=true]")).ToHaveTextAsync($"{seconds} s");
     }
 
-    /// <summary>Makes each fault last until the test ends it, however slow the machine is.</summary>
-    public Task HoldFaultsAsync() => Page.RouteAsync("**/faults/*", route => route.ContinueAsync(new RouteContinueOptions
+    /// <summary>Overrides the duration of each fault. By default, it lasts until the test ends it, however slow the machine is.</summary>
+    public Task HoldFaultsAsync(int seconds = 600) => Page.RouteAsync("**/faults/*", route => route.ContinueAsync(new RouteContinueOptions
     {
-        PostData = Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":(\d+|null)", @"""seconds"":600")),
+        PostData = Encoding.UTF8.GetBytes(Regex.Replace(route.Request.PostData!, @"""seconds"":(\d+|null)", $@"""seconds"":{seconds}")),
     }));
 
     public async Task SelectAsync(string key)

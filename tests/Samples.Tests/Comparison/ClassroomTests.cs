@@ -1,6 +1,8 @@
 using System.Net;
 using Comparison.Experiments;
+using Comparison.Faults;
 using Comparison.Phones;
+using Comparison.Serving;
 using TaskDispatch.Records;
 
 namespace Samples.Tests.Comparison;
@@ -106,6 +108,24 @@ public sealed class ClassroomTests
         // Only the address that guesses codes is blocked.
         Assert.Equal((null, "Too many wrong codes. Wait a minute."), _classroom.Join(_classroom.Code, Here));
         Assert.NotNull(_classroom.Join($" {_classroom.Code} ", IPAddress.Loopback).Phone);
+    }
+
+    [Fact]
+    public async Task Starting_over_removes_the_results_votes_and_predictions_of_a_rehearsal()
+    {
+        await using var stage = new Stage([]) { Classroom = _classroom };
+        var phone = Join();
+        stage.Experiments.Begin(LessonPath.Steps[0], isSurprise: false, seconds: 12, new Dictionary<string, double>(), now: 0);
+        Assert.True(Vote(phone, true));
+        Assert.True(stage.TryPredict("kill-leader", phone, "automatic", Guess.None));
+        Assert.Equal(1, Assert.Single(stage.Today()).Approve);
+
+        Assert.True(await stage.TryStartOverAsync(TestContext.Current.CancellationToken));
+
+        Assert.Empty(stage.Today());
+        Assert.Empty(_classroom.Reactions);
+        Assert.Empty(stage.Question.Answers);
+        Assert.True(_classroom.HasJoined(phone));
     }
 
     private string Join() => _classroom.Join(_classroom.Code, Here).Phone!;

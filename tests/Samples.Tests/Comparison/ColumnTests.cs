@@ -76,7 +76,7 @@ public sealed class ColumnTests
         List<bool> runs = [];
         while (runs.Count < 10)
         {
-            var (done, late) = (column.Done, column.LateWrites.Accepted);
+            var (done, late) = (column.Done, column.Counter.LateWrites.Accepted);
             await Eventually.TrueAsync(() => column.Done > done + 5 && column.Leader is not null && column.State.IsHealthy);
             var old = column.Leader!;
 
@@ -85,7 +85,7 @@ public sealed class ColumnTests
             var (resumed, vacancy) = (BootClock.NowNanoseconds, column.Ledger.Vacancies(old.Began, long.MaxValue)[^1]);
             var progress = column.Work.DoneBetween(vacancy.Until, resumed);
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
-            runs.Add(vacancy.ByAnother && (isInWrite ? progress == 0 : column.LateWrites.Accepted > late));
+            runs.Add(vacancy.ByAnother && (isInWrite ? progress == 0 : column.Counter.LateWrites.Accepted > late));
         }
 
         TestContext.Current.TestOutputHelper?.WriteLine($"Freezes with the intended effect: {runs.Count(run => run)} of {runs.Count}");

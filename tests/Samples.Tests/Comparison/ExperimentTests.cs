@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Comparison.Columns;
@@ -31,17 +32,18 @@ public sealed class ExperimentTests : IAsyncDisposable
     public void Each_fencing_experiment_has_its_own_late_writes_and_a_plain_freeze_shows_none()
     {
         Run(FaultKind.HangLeader, from: 2, until: 7);
-        _automatic.LateWrites = new LateWrites(Accepted: 0, Rejected: 1);
+        _automatic.Counter.LateWrites = new LateWrites(Accepted: 0, Rejected: 1);
         Run(LessonPath.WithoutFence, from: 10, until: 15);
-        _automatic.LateWrites = new LateWrites(Accepted: 1, Rejected: 1);
+        _automatic.Counter.LateWrites = new LateWrites(Accepted: 1, Rejected: 1);
         Run(LessonPath.WithFence, from: 20, until: 25);
-        _automatic.LateWrites = new LateWrites(Accepted: 1, Rejected: 2);
+        _automatic.Counter.LateWrites = new LateWrites(Accepted: 1, Rejected: 2);
 
         var results = At(30).Results;
 
         Assert.Equal([default, new LateWrites(1, 0), new LateWrites(0, 1)], results.Select(result => result.Modes[0].LateWrites));
         Assert.Contains("done twice", results[1].Conclusion, StringComparison.Ordinal);
         Assert.Contains("rejected", results[2].Conclusion, StringComparison.Ordinal);
+        Assert.All(results.Skip(1), result => Assert.Matches("An approved successor has the same risk", result.Conclusion));
     }
 
     [Fact]
@@ -251,11 +253,11 @@ public sealed class ExperimentTests : IAsyncDisposable
 
         Assert.Equal((-4.0, 26.0, 12.0), (muchLater.Window!.From, muchLater.Window.To, muchLater.Window.FaultUntil));
         Assert.Equal([26, 6], Assert.Single(muchLater.Columns[1].Experiment!.Vacancies));
-        Assert.Empty(muchLater.Columns[1].Vacancies);
+        Assert.Empty(muchLater.Columns[1].Live.Vacancies);
     }
 
     [Fact]
-    public void The_report_compares_seconds_shows_who_was_right_and_excludes_disturbed_results_and_a_lost_majority()
+    public void The_report_compares_seconds_shows_who_was_right_and_excludes_disturbed_results_a_lost_majority_and_fencing()
     {
         Begin(FaultKind.KillLeader, at: 10, isSurprise: true);
         Replace(_automatic, from: 10, until: 10.5);
@@ -265,18 +267,38 @@ public sealed class ExperimentTests : IAsyncDisposable
         Replace(_approval, from: 101, until: 105);
         Run(FaultKind.LoseMajority, from: 120, until: 128);
         Replace(_approval, from: 122, until: 129);
+        Run(LessonPath.WithoutFence, from: 130, until: 137);
+        Replace(_automatic, from: 130, until: 133);
+        Run(LessonPath.WithFence, from: 140, until: 147);
+        Replace(_automatic, from: 140, until: 143);
 
-        var today = _stage.Experiments.Results(votes: [], Time(140));
+        var today = _stage.Experiments.Results(votes: [], Time(160));
         var report = ReportPage.WithClass(PageFiles.Read("report/finished.html"), "", today, reactions: []);
 
         string[] inOrder =
         [
             "<b>72 s</b>", "<b>0.5 s</b>", "<svg", "Surprise: Kill the leader", "Right: it had crashed",
-            "Not in the totals: disturbed", "Not in the totals: no operator can affect it",
+            "Not in the totals: disturbed", "Not in the totals: no operator can affect it", "Not in the totals: it tests the fence",
         ];
         var positions = inOrder.Select(text => report.IndexOf(text, StringComparison.Ordinal)).ToArray();
         Assert.DoesNotContain(-1, positions);
         Assert.Equal(positions.Order(), positions);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void A_phone_can_distinguish_a_discarded_vote_from_a_new_request(int request, bool hasVoted)
+    {
+        var classroom = new Classroom();
+        var phone = classroom.Join(classroom.Code, IPAddress.Loopback).Phone!;
+        Assert.True(classroom.TryVote(phone, new Ballot("approval", Request: 1, Revision: 1), Choice.Approve, Time(10)));
+        _approval.State.Update([Parse($$"""{ "elections": [{ "request": { "number": {{request}}, "revision": 2 } }] }""")], Time(11));
+
+        var own = JsonNode.Parse(new PhoneView(_stage, classroom, _stage.Question, At(12), Time(12)).ToJson(phone))!["own"]!;
+
+        Assert.Null(own["columns"]![1]!["vote"]);
+        Assert.Equal(hasVoted, (bool)own["columns"]![1]!["hasVotedOnRequest"]!);
     }
 
     public async ValueTask DisposeAsync()

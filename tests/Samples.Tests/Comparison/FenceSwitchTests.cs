@@ -17,13 +17,13 @@ public sealed class FenceSwitchTests
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
         await column.StartAsync(HangTimeout, _cancellation);
         column.StartWork();
-        await FreezeUntilAsync(column, () => column.LateWrites.Rejected > 0);
-        Assert.Equal(0, column.LateWrites.Accepted);
+        await FreezeUntilAsync(column, () => column.Counter.LateWrites.Rejected > 0);
+        Assert.Equal(0, column.Counter.LateWrites.Accepted);
 
         await column.SetFenceAsync(isOn: false, _cancellation);
-        var refused = column.LateWrites.Rejected;
-        await FreezeUntilAsync(column, () => column.LateWrites.Accepted > 0);
-        Assert.Equal(refused, column.LateWrites.Rejected);
+        var refused = column.Counter.LateWrites.Rejected;
+        await FreezeUntilAsync(column, () => column.Counter.LateWrites.Accepted > 0);
+        Assert.Equal(refused, column.Counter.LateWrites.Rejected);
     }
 
     /// <summary>On a busy machine the next leader may be late, or the freeze hits another write: then the same is done again.</summary>

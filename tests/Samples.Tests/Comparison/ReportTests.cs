@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Comparison;
 using Comparison.Modes;
 using Comparison.Reporting;
 using Comparison.Scripting;
+using Comparison.Serving;
 
 namespace Samples.Tests.Comparison;
 
@@ -25,10 +27,11 @@ public sealed partial class ReportTests
     [Fact]
     public void The_verdict_begins_with_the_price_at_which_approval_pays()
     {
-        // Automatic: 60 x 0.5 s + 120 x 2 s = 4.5 min, and 120 mistakes. Approval: 60 x 7.5 s + 120 x 5 s = 17.5 min. 13 min / 120 = 6.5 s.
+        // Automatic: 60 x 0.5 s + 120 x 2 s = 4.5 min, and 120 mistakes. Approval: 60 x 300.5 s + 120 x 5 s = 310.5 min.
+        // 306 min / 120 = 2.55 min.
         Assert.Equal(
-            "With an operator reaction time of 7 s, approval pays off if a false promotion costs more than 6.5 s of lost service. " +
-            "Yearly downtime: 4.50 minutes with automatic, 17.5 with operator-approved, 25.5 with automatic after 15 s; " +
+            "With an operator reaction time of 5 min, approval pays off if a false promotion costs more than 2.6 min of lost service. " +
+            "Yearly downtime: 4.50 minutes with automatic, 310 with operator-approved, 25.5 with automatic after 15 s; " +
             "false promotions: 120, 0 and 0. " +
             "The simulated operator ignores the evidence and avoids a false promotion only by being late, which a delay does as well.",
             Report.Verdict());
@@ -36,11 +39,25 @@ public sealed partial class ReportTests
     }
 
     [Fact]
-    public void An_operator_who_is_as_quick_as_a_machine_avoids_nothing()
+    public void An_operator_avoids_nothing_if_all_faults_are_crashes()
     {
-        var quick = Report with { Script = Report.Script with { Operator = new OperatorSettings(0.5, 0) } };
+        var crashes = Report with { Outcomes = [Report.Outcomes[0]] };
 
-        Assert.StartsWith("With an operator reaction time of 0.5 s, approval prevents no false promotions here, so automatic is better at any cost.", quick.Verdict(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "With an operator reaction time of 5 min, approval prevents no false promotions here, so automatic is better at any cost.",
+            crashes.Verdict(),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_sample_report_has_every_scenario_and_the_current_first_screen()
+    {
+        var sample = PageFiles.Read("report/finished.html").ReplaceLineEndings();
+        var script = ScenarioReader.Read(CommandLine.Parse(["--script"]).Script!);
+
+        Assert.All(script.Scenarios, scenario => Assert.Contains($"<tr><td>{scenario.Name}</td>", sample, StringComparison.Ordinal));
+        Assert.Contains(YearControls.Ask(Report with { Script = script }).ReplaceLineEndings(), sample, StringComparison.Ordinal);
+        Assert.Contains(PageFiles.Read("report/year.js").ReplaceLineEndings(), sample, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -16,8 +16,10 @@ async function run() {
 
 async function startOver() {
   const { status, error } = await post('start-over', {});
-  hint(status === 409 ? 'Wait until the experiment has finished.' : error ?? 'The results, the counters and the promotion limit were reset.');
-  if (!error) openView('experiment');
+  hint(status === 409 ? 'Wait until the experiment has finished.' : error ?? 'The results, the report and the promotion limit were reset.');
+  if (error) return;
+  clearPredictions();
+  openView('experiment');
 }
 
 function buttonOf(text, key, title) {

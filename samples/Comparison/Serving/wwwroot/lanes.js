@@ -101,7 +101,7 @@ export function showLanes(snapshot, focus) {
 
   // The plots are drawn last, because their size depends on the text around them.
   const axis = axisOf(snapshot, result);
-  const timelines = snapshot.columns.map(column => axis.isLive ? column : column.experiment);
+  const timelines = snapshot.columns.map(column => axis.isLive ? column.live : column.experiment);
   const max = scaleOf(timelines, axis);
   snapshot.columns.forEach((column, index) => draw(laneOf(column).querySelector('.plot'), timelines[index], axis, max, fault.isAboutRaft));
   drawAxis($('axis'), axis);

@@ -19,7 +19,7 @@ async function join(event) {
 
 function create({ mode, title }, phone) {
   const section = $('question').content.firstElementChild.cloneNode(true);
-  const question = { section, request: null, voted: null };
+  const question = { section, request: null, voted: null, missed: null };
   section.querySelector('.asks').textContent = title;
   for (const verb of ['approve', 'wait', 'reject'])
     section.querySelector(`.${verb}`).addEventListener('click', async () => {
@@ -30,6 +30,7 @@ function create({ mode, title }, phone) {
       if (verb !== 'wait') question.voted = key;
       const { status, error } = await post('vote', { phone, mode, request: number, revision, approves: verb === 'approve', waits: verb === 'wait' });
       if (status === 0) question.voted = null;
+      if (status === 409) question.missed = number;
       if (status === 409) say($('state'), 'Your vote was too late: the request was decided, or its evidence changed.');
       else if (status === 0) say($('state'), error);
     });
@@ -57,7 +58,7 @@ function show({ lesson, own: answers }, phone) {
   say($('state'), isAsked ? '' : `${count(present, 'phone')} connected.`);
   for (const [index, column] of columns.entries()) {
     const question = questions.get(column.mode) ?? create(column, phone);
-    const { request, tally } = column, own = answers.columns[index].vote;
+    const { request, tally } = column, { vote: own, hasVotedOnRequest } = answers.columns[index];
     const find = selector => question.section.querySelector(selector);
     question.section.hidden = !request;
     if (!request) continue;
@@ -65,6 +66,8 @@ function show({ lesson, own: answers }, phone) {
     say(find('h2'), questionOf(request));
     say(find('.verdict'), summaryOf(request, isSecret));
     replace(find('.evidence'), evidenceOf(request, isSecret));
+    const mustVoteAgain = !own && request.candidate && (hasVotedOnRequest || question.missed === request.number);
+    say(find('.again'), mustVoteAgain ? 'The request has changed since you voted. Vote again.' : '');
     find('.buttons').hidden = (!!own && !own.waits) || !request.candidate;
     find('.wait').setAttribute('aria-pressed', !!own?.waits);
     say(find('.own'), own?.waits ? 'You are waiting for the leader to return. You can still approve or reject.' : own ? describeVote(own) : '');
