@@ -18,11 +18,12 @@ internal static class ElectionRules
             election = Quarantine(election, leader.Member, command.Cause, command.QuarantineMs, command.Reason);
         }
 
-        Vacate(transition, election, command.Cause, command.Reason);
+        transition.Set(EndLeadership(transition, election, command.Cause, command.Reason));
         return null;
     }
 
-    public static void Vacate(Transition transition, ElectionState election, VacancyCause cause, string? reason)
+    /// <summary>Records the end of a leadership, and returns the vacant election, which the caller must store.</summary>
+    public static ElectionState EndLeadership(Transition transition, ElectionState election, VacancyCause cause, string? reason)
     {
         var leader = election.Leader!.Value;
         var resignation = election.HandOver is { IsResignation: true } requested ? requested : null;
@@ -33,7 +34,6 @@ internal static class ElectionRules
             election = Quarantine(election, leader.Member, cause, resignation.QuarantineMs) with { HandOver = null };
         }
 
-        transition.Set(election with { Leader = null, Cause = cause, Reason = reason, Since = transition.At });
         transition.Emit(new ClusterEvent.Vacated(election.Name, election.Term, leader, cause, transition.At, reason));
         transition.Audit(AuditVerbs.Vacated, election.Name, leader.ToString(), election.Term, cause, resignation?.By, reason);
         if (resignation is not null)
@@ -45,6 +45,8 @@ internal static class ElectionRules
                 election.Name,
                 election.Term);
         }
+
+        return election with { Leader = null, Cause = cause, Reason = reason, Since = transition.At };
     }
 
     /// <summary>Rule 9: starts the next term for an eligible session that has the approvals that the policy requires.</summary>

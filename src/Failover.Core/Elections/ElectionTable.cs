@@ -47,6 +47,11 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
     /// <summary>Returns a table with the specified elections added or replaced.</summary>
     public ElectionTable With(params ReadOnlySpan<ElectionState> changed)
     {
+        if (changed.IsEmpty)
+        {
+            return this;
+        }
+
         var (elections, groups, last) = (_elections.ToBuilder(), _groups, _last);
         foreach (var election in changed)
         {

@@ -131,11 +131,13 @@ internal static class SessionRules
         transition.Set(transition.Member(session.Id.Member) with { Session = null });
         transition.Emit(new ClusterEvent.SessionClosed(session, cause, reason));
         transition.Audit(AuditVerbs.SessionClosed, member: session.Id.ToString(), cause: cause, reason: reason);
+        List<ElectionState> vacated = [];
         foreach (var election in transition.State.Elections.Values.Where(election => election.Leader == session.Id))
         {
-            ElectionRules.Vacate(transition, election with { DetectionMs = detectionMs }, cause, reason);
+            vacated.Add(ElectionRules.EndLeadership(transition, election with { DetectionMs = detectionMs }, cause, reason));
         }
 
+        transition.Set(vacated.ToArray());
         if (session.IsNonVoter)
         {
             transition.Forget(transition.Member(session.Id.Member));

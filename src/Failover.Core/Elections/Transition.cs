@@ -32,12 +32,15 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
                 : State.Members.SetItem(member.Name, member with { HasLeft = true }),
             LastForgotten = Math.Max(State.LastForgotten, member.LastIncarnation),
         };
-        foreach (var election in State.Elections.Values.Where(election => election.Candidates.ContainsKey(member.Name)))
-        {
-            Set(election with { Candidates = election.Candidates.Remove(member.Name) });
-        }
+
+        // Elections that share a candidate map go on sharing one. Otherwise each would have its own after the first deployment.
+        var registered = State.Elections.Values.Where(election => election.Candidates.ContainsKey(member.Name)).ToArray();
+        var remaining = registered.Select(election => election.Candidates).Distinct()
+            .ToDictionary(candidates => candidates, candidates => candidates.Remove(member.Name));
+        Set(Array.ConvertAll(registered, election => election with { Candidates = remaining[election.Candidates] }));
     }
 
+    /// <summary>Set many elections in one call, because each call copies a path of the table's tree.</summary>
     public void Set(params ReadOnlySpan<ElectionState> elections) => State = State with { Elections = State.Elections.With(elections) };
 
     public void Remove(ElectionState election) => State = State with

@@ -16,6 +16,21 @@ public sealed class JoinedMemberTests
     }
 
     [Fact]
+    public void Elections_with_the_same_candidates_still_share_them_after_a_member_has_departed()
+    {
+        var (first, second) = (new Registration("d", 0, PromotionPolicy.Automatic), new Registration("f", 0, PromotionPolicy.Automatic));
+        var log = Join(StateBuilder.ThreeCandidates(), "x", 1).Apply(
+            new Command.Register(StateBuilder.Id("a"), [first, second]),
+            new Command.Register(StateBuilder.Id("x"), [first, second]));
+
+        log.Apply(new Command.CloseSession(StateBuilder.Id("x"), VacancyCause.CrashConfirmed, "gone"));
+
+        Assert.Equal(["a"], log.State.Elections["d"].Candidates.Keys);
+        Assert.Same(log.State.Elections["d"].Candidates, log.State.Elections["f"].Candidates);
+        Assert.Equal(["a", "b", "c"], log.Election.Candidates.Keys);
+    }
+
+    [Fact]
     public void A_thousand_departed_members_leave_no_state()
     {
         var log = StateBuilder.ThreeCandidates();
