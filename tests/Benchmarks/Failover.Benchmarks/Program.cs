@@ -11,7 +11,7 @@ using Failover.Benchmarks.OldClusters;
 //   idle [SECONDS [NAME=PROGRAM...]]                 CPU time, wake-ups and memory of idle members, alongside etcd
 //   joined [RUNS]                                    non-voting members
 //   leases [SECONDS [idle|busy]]                     needless failovers with short leases
-//   old ELECTIONS MIB NAME=CLI...                    restart, joins and failover with full histories; 0 MiB is no limit
+//   old RUNS ELECTIONS MIB NAME=CLI...               restart, joins and failover with full histories; 0 MiB is no limit
 //   scale [[MEMBERSx]ELECTIONS...] [NAME=PROGRAM...] many elections
 //   tls [RUNS]                                       failover with and without TLS
 //   wrapper SECONDS NAME=CLI...                      wake-ups of an idle "failover run", alongside a non-voting member
@@ -55,8 +55,8 @@ if (OperatingSystem.IsWindows())
 await (args switch
 {
     ["scale", .. var counts] => ScaleSuite.RunAsync(counts),
-    ["old", var count, var limit, .. var builds] =>
-        OldClusterRun.RunAsync(Number(count), Number(limit), [.. builds.Select(MemberBuild.Parse)]),
+    ["old", var runs, var count, var limit, .. var builds] =>
+        OldClusterSuite.RunAsync(Number(runs), Number(count), Number(limit), [.. builds.Select(MemberBuild.Parse)]),
     ["balance", ..] => BalanceSuite.RunAsync(NumberAt(1, 49_000)),
     ["gap", var runs, var cli] => GapSuite.RunAsync(Number(runs), Path.GetFullPath(cli)),
     ["tls", ..] => TlsSuite.RunAsync(NumberAt(1, 20)),

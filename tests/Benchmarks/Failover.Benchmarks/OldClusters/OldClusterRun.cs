@@ -10,42 +10,45 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
 {
     private const double MiB = 1024 * 1024;
 
+    private readonly OrderedDictionary<string, double> _figures = [];
     private readonly List<ReplicaProcess> _replicas = [];
     private readonly long[] _voterPeaks = new long[CliVoters.Size];
     private long _replicaPeak;
 
     private TimeSpan MaxStepTime => TimeSpan.FromSeconds(30 + (elections / 500));
 
-    /// <summary>Prints the figures of each build, up to the step that fails.</summary>
+    /// <summary>Returns the figures of one run, up to the step that fails.</summary>
     /// <param name="elections">The number of elections.</param>
     /// <param name="limitMiB">The memory limit of a container, of which .NET gives the heap 75%; 0 for none.</param>
-    /// <param name="builds">JIT builds of the CLI.</param>
-    public static async Task RunAsync(int elections, int limitMiB, MemberBuild[] builds)
+    /// <param name="build">A JIT build of the CLI.</param>
+    public static async Task<IReadOnlyDictionary<string, double>> RunAsync(int elections, int limitMiB, MemberBuild build)
     {
         var limit = new Dictionary<string, string> { ["DOTNET_GCHeapHardLimit"] = $"{((long)limitMiB << 20) * 3 / 4:x}" };
-        foreach (var build in builds)
+        var directory = Directory.CreateTempSubdirectory("failover-old-");
+        try
         {
-            Console.WriteLine($"{build.Name}: {elections} old elections, {(limitMiB == 0 ? "no limit" : $"{limitMiB} MiB")}");
-            var directory = Directory.CreateTempSubdirectory("failover-old-");
-            try
+            await using var cluster = new CliVoters(build, directory.FullName)
             {
-                await using var cluster = new CliVoters(build, directory.FullName)
-                {
-                    Surroundings = new ProcessSurroundings { Environment = limit },
-                    Output = Console.Error.WriteLine,
-                };
-                var names = TenantReplica.Keys(elections).Select(key => new ElectionKey(TenantReplica.Group, key).Election);
-                Print("Snapshot (MiB)", OldState.Store(directory.FullName, cluster.Addresses, names) / MiB);
-                await new OldClusterRun(cluster, elections).MeasureAsync();
-            }
-            finally
-            {
-                directory.Delete(recursive: true);
-            }
+                Surroundings = new ProcessSurroundings { Environment = limit },
+                Output = Console.Error.WriteLine,
+            };
+            var names = TenantReplica.Keys(elections).Select(key => new ElectionKey(TenantReplica.Group, key).Election);
+            var run = new OldClusterRun(cluster, elections);
+            run.Record("Snapshot (MiB)", OldState.Store(directory.FullName, cluster.Addresses, names) / MiB);
+            await run.MeasureAsync();
+            return run._figures;
+        }
+        finally
+        {
+            directory.Delete(recursive: true);
         }
     }
 
-    private static void Print(string figure, double value) => Console.WriteLine($"  {figure,-58}{value,10:0.##}");
+    private void Record(string figure, double value)
+    {
+        _figures.Add(figure, value);
+        Console.WriteLine($"  {figure,-58}{value,10:0.##}");
+    }
 
     private static long PeakOf(MemberProcess member)
     {
@@ -58,8 +61,8 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
         try
         {
             await RunStepsAsync();
-            Print("Peak memory of a voter (MiB)", Math.Max(_voterPeaks.Max(), voters.Processes.Max(PeakOf)) / MiB);
-            Print("Peak memory of a replica (MiB)", _replicaPeak / MiB);
+            Record("Peak memory of a voter (MiB)", Math.Max(_voterPeaks.Max(), voters.Processes.Max(PeakOf)) / MiB);
+            Record("Peak memory of a replica (MiB)", _replicaPeak / MiB);
         }
         catch (Exception error) when (error is TimeoutException or InvalidOperationException)
         {
@@ -78,14 +81,14 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
     {
         var began = Stopwatch.GetTimestamp();
         await voters.StartAsync();
-        Print("Restart of all voters, until ready (s)", Stopwatch.GetElapsedTime(began).TotalSeconds);
+        Record("Restart of all voters, until ready (s)", Stopwatch.GetElapsedTime(began).TotalSeconds);
 
         // The voters' warm-up must not count as the cost of the join.
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System);
         long[] before = [.. voters.Processes.Select(voter => voter.ResidentBytes)];
         var leader = StartReplica();
         await TimeAsync("Start of a replica, until it has joined (s)", () => leader.HasJoined);
-        Print("Extra memory of a voter for that join (MiB)", _voterPeaks.Zip(before, (peak, idle) => peak - idle).Max() / MiB);
+        Record("Extra memory of a voter for that join (MiB)", _voterPeaks.Zip(before, (peak, idle) => peak - idle).Max() / MiB);
         await leader.RegisterAsync();
         await TimeAsync("Until that replica leads all elections (s)", () => leader.Leading == elections);
 
@@ -95,7 +98,7 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
 
         // A lease that the joins have starved expires during this pause, and the replicas finish their warm-up.
         await Task.Delay(TimeSpan.FromSeconds(5), TimeProvider.System);
-        Print("Leaderships lost so far", _replicas.Sum(replica => replica.Lost));
+        Record("Leaderships lost so far", _replicas.Sum(replica => replica.Lost));
 
         _replicas.Remove(leader);
         await using (leader.Process)
@@ -103,6 +106,8 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
             leader.Process.Send(ProcessSignal.Kill);
             await TimeAsync("Crash of the leader, until all are led again (s)", () => standbys.Sum(next => next.Leading) == elections);
         }
+
+        Record("Leaderships lost by its successors", standbys.Sum(next => next.Lost));
     }
 
     private ReplicaProcess StartReplica()
@@ -111,7 +116,7 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
         return _replicas[^1];
     }
 
-    /// <summary>Prints the time until a condition holds, and samples the resident memory meanwhile.</summary>
+    /// <summary>Records the time until a condition holds, and samples the resident memory meanwhile.</summary>
     private async Task TimeAsync(string figure, Func<bool> isDone)
     {
         var began = Stopwatch.GetTimestamp();
@@ -136,6 +141,6 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
             }
         }
 
-        Print(figure, Stopwatch.GetElapsedTime(began).TotalSeconds);
+        Record(figure, Stopwatch.GetElapsedTime(began).TotalSeconds);
     }
 }
