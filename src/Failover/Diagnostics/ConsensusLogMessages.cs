@@ -81,7 +81,8 @@ internal static partial class ConsensusLogMessages
 
     [LoggerMessage(4010, LogLevel.Warning,
         "This member resigned as coordinator: its driver thread has been blocked for {BusyFor}. Check for a blocking log provider or " +
-        "metrics listener, and whether the machine is overloaded.")]
+        "metrics listener, and whether the machine is overloaded. With many thousands of elections, raise " +
+        "Failover:ElectionTimeoutUpper and Failover:LeaseDuration.")]
     public static partial void GaveUpHung(this ILogger logger, LogDuration busyFor);
 
     [LoggerMessage(4014, LogLevel.Warning,

@@ -6,9 +6,19 @@ namespace Failover.Raft;
 /// </summary>
 internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit, TimeSpan interval, TimeProvider time)
 {
+    private const int MaxFactor = 16;
+
+    /// <summary>How long the limit stays raised after the last <see cref="BackOff"/>.</summary>
+    private static readonly TimeSpan BackoffDuration = TimeSpan.FromMinutes(1);
+
     private readonly TimeSpan _maxStep = 2 * interval;
     private long _checkedAt = time.GetTimestamp();
     private TimeSpan? _busySince;
+    private int _factor = 1;
+    private long _backedOffAt;
+
+    /// <summary>The operation that caused the last <see cref="BackOff"/>. It stays hung, because it may never end.</summary>
+    private TimeSpan? _hungSince;
 
     /// <summary>How long the current operation had been pending at the last check.</summary>
     public TimeSpan BusyFor { get; private set; }
@@ -31,6 +41,22 @@ internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit,
         }
 
         _busySince = since;
-        return BusyFor >= limit();
+        if (time.GetElapsedTime(_backedOffAt) >= BackoffDuration)
+        {
+            _factor = 1;
+        }
+
+        return BusyFor >= limit() * (since == _hungSince ? 1 : _factor);
+    }
+
+    /// <summary>Doubles the limit for the operations after the hung one, so that work which is merely long eventually fits.</summary>
+    public void BackOff()
+    {
+        if (_hungSince != _busySince)
+        {
+            _hungSince = _busySince;
+            _factor = Math.Min(2 * _factor, MaxFactor);
+            _backedOffAt = _checkedAt;
+        }
     }
 }

@@ -50,6 +50,37 @@ public sealed class HangWatchTests
     [Fact]
     public void An_idle_driver_is_not_hung() => Assert.DoesNotContain("hung", Poll(20, TimeSpan.FromMilliseconds(100)));
 
+    [Fact]
+    public void A_backoff_doubles_the_limit_for_later_inputs_up_to_a_maximum_and_expires()
+    {
+        Assert.Equal([400, 800, 1600, 3200, 6400, 6400], Enumerable.Range(1, 6).Select(MillisecondsUntilHung).ToArray());
+
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal(400, MillisecondsUntilHung(input: 7));
+    }
+
+    [Fact]
+    public void The_input_that_caused_a_backoff_stays_hung_and_counts_once()
+    {
+        MillisecondsUntilHung(input: 1);
+
+        Assert.True(_watch.IsHung());
+        _watch.BackOff();
+        Assert.Equal(800, MillisecondsUntilHung(input: 2));
+    }
+
+    private int MillisecondsUntilHung(int input)
+    {
+        _busySince = TimeSpan.FromSeconds(input);
+        while (!_watch.IsHung())
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(100));
+        }
+
+        _watch.BackOff();
+        return (int)_watch.BusyFor.TotalMilliseconds;
+    }
+
     private string[] Poll(int times, TimeSpan interval) => [.. Enumerable.Range(0, times).Select(_ =>
     {
         _time.Advance(interval);

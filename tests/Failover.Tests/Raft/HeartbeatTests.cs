@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Failover.Raft;
 using Failover.Storage;
 
@@ -195,6 +196,33 @@ public sealed class HeartbeatTests
         await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "given up");
         await cluster.ProposeAsync("b");
         await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a", "b")));
+    }
+
+    /// <summary>Each new coordinator begins the decision again, as when it must close a session that leads very many elections.</summary>
+    [Fact]
+    public async Task A_decision_that_exceeds_the_hang_limit_on_every_voter_is_eventually_completed()
+    {
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMilliseconds(150) };
+        await cluster.StartAllAsync();
+        var settings = cluster.Member("m1").Settings;
+        var framesNeeded = 2 * (3 * settings.HungDriverTimeout / settings.Timing.HeartbeatInterval);
+        var framesByTerm = new ConcurrentDictionary<long, int>();
+        var observers = cluster.Running.ToDictionary(member => member.Name, member => member.Observer);
+        var sent = new Signal();
+        cluster.Network.Sending = (from, _, _) =>
+        {
+            if (observers[from].LeadsIn is not { } raftTerm)
+            {
+                observers[from].BusySince = null;
+                return;
+            }
+
+            observers[from].BusySince = TimeSpan.FromSeconds(raftTerm);
+            framesByTerm.AddOrUpdate(raftTerm, 1, (_, frames) => frames + 1);
+            sent.Raise();
+        };
+
+        await sent.UntilAsync(() => framesByTerm.Values.Any(frames => frames > framesNeeded), "a coordinator has outlasted the decision");
     }
 
     /// <summary>Entries that only this member has would prevent the others from being elected, so it must replicate them first.</summary>

@@ -95,6 +95,12 @@ internal sealed class HeartbeatLoop(
     {
         var reason = WhyResign();
         node.IsStarved = reason == ResignationReason.ThreadPoolStarved;
+        if (reason == ResignationReason.DriverStalled)
+        {
+            // Each successor must repeat a long decision, and would also resign before it could propose the result.
+            driver.BackOff();
+        }
+
         if (reason is null)
         {
             node.SendHeartbeats();
