@@ -9,11 +9,11 @@ internal static partial class CertificateLog
     public static partial void CertificatesChanged(this ILogger logger, string subject, DateTime notAfter);
 
     [LoggerMessage(3051, LogLevel.Warning,
-        "The new certificates cannot be used; the previous ones remain in use and are valid until {NotAfter:u}. {Problem}")]
+        "The certificates cannot be reloaded, so the previous ones remain in use (expiry: {NotAfter:u}). {Problem}")]
     public static partial void CertificatesUnusable(this ILogger logger, DateTime notAfter, string problem);
 
     [LoggerMessage(3052, LogLevel.Warning,
-        "The certificate {Subject} expires at {NotAfter:u}, in {Days:0.#} days. After that, other members will reject this member. " +
+        "The certificate {Subject}, or its CA, has {Days:0.#} days left (expiry: {NotAfter:u}). Other members reject an expired one. " +
         "Replace the files, including any CA that expires then; no restart is needed.")]
     public static partial void CertificateExpires(this ILogger logger, string subject, DateTime notAfter, double days);
 }

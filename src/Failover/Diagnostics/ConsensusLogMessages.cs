@@ -37,8 +37,8 @@ internal static partial class ConsensusLogMessages
 
     [LoggerMessage(4024, LogLevel.Error,
         "Member '{Member}' reports that the cluster was recovered without this member, which has stopped serving and keeps its data. " +
-        "To rejoin, stop this member, move its data directory away and start it with Failover:Join. If the recovery was a mistake, see " +
-        "docs/operations/disaster-recovery.md#undo-a-recovery")]
+        "To rejoin, stop this member, move its data directory away and start it with Failover:Join and Failover:ListenAddress. " +
+        "If the recovery was a mistake, see docs/operations/disaster-recovery.md#undo-a-recovery")]
     public static partial void HistoryAbandoned(this ILogger logger, string member);
 
     [LoggerMessage(4030, LogLevel.Warning,

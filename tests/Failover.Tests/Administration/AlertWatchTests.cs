@@ -17,7 +17,8 @@ public sealed class AlertWatchTests
         Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
         Assert.Equal(
             "orders has had no leader for 32 s (crash confirmed). " +
-            "No candidate is running, so start a replica. For details, run: failover explain orders",
+            "No candidate is connected. Start a replica, or check the log of one that is running. " +
+            "For details, run: failover explain orders",
             reported.Text);
         Assert.Null(reported.Elections);
         Assert.Empty(_scene.Until(100));

@@ -24,7 +24,8 @@ public sealed class BatchedAlertTests
         Assert.Equal("shop/orders.1-after-term-4-1000-nobody-leads", alert.Id);
         Assert.Equal(
             "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (n3 crashed): orders.1, orders.2, orders.3. " +
-            "No candidate is running, so start a replica. For details, run: failover explain orders.1",
+            "No candidate is connected. Start a replica, or check the log of one that is running. " +
+            "For details, run: failover explain orders.1",
             alert.Text);
 
         _scene.Lead("orders.1", "orders.2");

@@ -160,7 +160,8 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         }
 
         return elections.All(election => election.Request is null && election.Candidates.All(candidate => candidate.Session is null))
-            ? $" No candidate is running, so start a replica. For details, run: failover explain {elections[0].Name}"
+            ? " No candidate is connected. Start a replica, or check the log of one that is running. " +
+                $"For details, run: failover explain {elections[0].Name}"
             : null;
     }
 

@@ -7,6 +7,6 @@ internal sealed record AuditShortage(string Path, long FreeBytes, long ReservedB
 
     public string Describe() =>
         $"The volume of '{Path}' has {Math.Floor(FreeBytes / MiB)} MiB free, and {Math.Ceiling(ReservedBytes / MiB)} MiB are reserved " +
-        "for the data directory. Move the file to another volume, or enlarge this one. " +
+        "for the data directory. Move the file to another volume, free other space, or enlarge this volume. " +
         "Do not restart the member first, because it buffers the unwritten records in memory.";
 }

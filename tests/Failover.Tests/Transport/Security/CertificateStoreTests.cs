@@ -43,7 +43,7 @@ public sealed class CertificateStoreTests : IDisposable
         await store.RefreshAsync(Accept, Cancellation);
 
         Assert.Contains("use the certificate for a, spiffe://shop/a, valid", Assert.Single(_log.Of(3050)), StringComparison.Ordinal);
-        Assert.Contains("The certificate for a, spiffe://shop/a expires", Assert.Single(_log.Of(3052)), StringComparison.Ordinal);
+        Assert.Contains("The certificate for a, spiffe://shop/a, or its CA", Assert.Single(_log.Of(3052)), StringComparison.Ordinal);
     }
 
     [Fact]
