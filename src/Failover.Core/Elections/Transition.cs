@@ -33,7 +33,7 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
             LastForgotten = Math.Max(State.LastForgotten, member.LastIncarnation),
         };
 
-        // Elections that share a candidate map go on sharing one. Otherwise each would have its own after the first deployment.
+        // Elections that share a candidate map continue to share one. Otherwise each would have its own after the first deployment.
         var registered = State.Elections.Values.Where(election => election.Candidates.ContainsKey(member.Name)).ToArray();
         var remaining = registered.Select(election => election.Candidates).Distinct()
             .ToDictionary(candidates => candidates, candidates => candidates.Remove(member.Name));
