@@ -254,11 +254,12 @@ internal sealed class FaultInjector(Column column)
     private async Task<string> CoordinatorAsync()
     {
         const int Tries = 150;
-        string? coordinator = null;
+        var coordinator = await Cluster.FindCoordinatorAsync();
         for (var attempt = 0; attempt < Tries && (coordinator is null || coordinator == column.Leader?.Instance.Member); attempt++)
         {
-            coordinator = await Cluster.FindCoordinatorAsync();
+            // The query comes last, because a busy cluster can elect another coordinator during the delay.
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
+            coordinator = await Cluster.FindCoordinatorAsync();
         }
 
         return coordinator ?? Target();
