@@ -74,7 +74,8 @@ internal sealed class RegistrationCheck(
     public static string RunsEverywhere(ElectionUse use, Type everywhere) =>
         $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was also called and runs it on " +
         $"every member. Remove that call. If a library makes it, remove the IHostedService descriptor of {everywhere.Name} from the " +
-        "service collection before you call AddLeaderHostedService. For MassTransit, see docs/guides/hosted-services.md#masstransit.";
+        "service collection before you call AddLeaderHostedService. Do not do this for MassTransit, whose bus must keep running. " +
+        "See docs/guides/hosted-services.md#masstransit.";
 
     /// <summary>A service of a group or a partition set would receive the host's only ordinary election, and might resign it.</summary>
     private void WarnOfUnnamedElections()
