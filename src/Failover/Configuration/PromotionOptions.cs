@@ -3,7 +3,7 @@ using Failover.Operations;
 namespace Failover;
 
 /// <summary>
-/// An election's promotion policy and its settings. See <see cref="PromotionPolicy"/>. A change takes effect when all members run with it,
+/// An election's promotion policy and its settings. See <see cref="PromotionPolicy"/>. A change takes effect when all candidates have it,
 /// unless an operator has set the policy.
 /// </summary>
 public sealed class PromotionOptions
