@@ -111,6 +111,23 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.SettleAsync();
     }
 
+    [LongFact]
+    public async Task Only_a_phone_that_voted_on_a_revised_request_must_vote_again()
+    {
+        await _page.HoldFaultsAsync();
+        await _page.RunAsync("stop-leader");
+        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", _page.Request.GetByText("1 approve, 0 reject; 2 of 2 needed"));
+
+        // The restarted leader is a new candidate, which revises the request.
+        await _page.EndFaultAsync();
+
+        await Expect(_phones[0].Page.GetByText("Vote again")).ToBeVisibleAsync();
+        await Expect(_phones[1].Page.GetByText("Vote again")).ToBeHiddenAsync();
+        await _phones[0].ScreenshotAsync("vote-again-phone");
+        await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
+        await _page.SettleAsync();
+    }
+
     [LongTheory]
     [InlineData("kill-leader", "The leader had crashed", "Right: it had crashed")]
     [InlineData("hang-leader", "The leader was frozen", "Wrong: back within 30 s")]

@@ -26,6 +26,20 @@ public sealed class FenceSwitchTests
         Assert.Equal(refused, column.Counter.LateWrites.Rejected);
     }
 
+    [LongFact]
+    public async Task Starting_over_restores_the_fence()
+    {
+        await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
+        await column.StartAsync(HangTimeout, _cancellation);
+        await column.SetFenceAsync(isOn: false, _cancellation);
+
+        await column.StartOverAsync(_cancellation);
+
+        column.StartWork();
+        await FreezeUntilAsync(column, () => column.Counter.LateWrites.Rejected + column.Counter.LateWrites.Accepted > 0);
+        Assert.Equal(0, column.Counter.LateWrites.Accepted);
+    }
+
     /// <summary>On a busy machine the next leader may be late, or the freeze hits another write: then the same is done again.</summary>
     private async Task FreezeUntilAsync(Column column, Func<bool> isSeen)
     {
