@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using TaskDispatch;
 using TaskDispatch.Dispatching;
@@ -88,6 +89,10 @@ internal sealed class TestMember : IAsyncDisposable
         using var atOnce = new CancellationTokenSource();
         await atOnce.CancelAsync();
         await _app.StopAsync(atOnce.Token);
+
+        // A cancelled stop does not wait for the services, and Windows cannot delete the files that they still have open.
+        var services = _app.Services.GetServices<IHostedService>().OfType<BackgroundService>();
+        await Eventually.TrueAsync(() => services.All(service => service.ExecuteTask is null or { IsCompleted: true }));
         await _app.DisposeAsync();
     }
 
