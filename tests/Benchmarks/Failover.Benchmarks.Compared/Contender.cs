@@ -17,9 +17,12 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
 
     public static readonly string[] TunedEtcdFlags = ["--election-timeout", "500", "--heartbeat-interval", "50"];
 
-    /// <summary>The settling time covers the warm-up, before which failover is slower.</summary>
+    /// <summary>
+    /// Its members run the same program as those of a <see cref="Release"/>, so that only the library differs. The settling time covers
+    /// the warm-up, before which failover is slower.
+    /// </summary>
     public static Contender Failover { get; } =
-        new("Failover", "Defaults: 2 s lease", [OfFailover], TimeSpan.FromSeconds(4));
+        new("Failover", "Defaults: 2 s lease", [OfFailover], TimeSpan.FromSeconds(4)) { Build = MemberBuild.Own };
 
     public static Contender ShortLease { get; } = Failover with
     {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Failover.Benchmarks;
 using Failover.Benchmarks.Compared;
 using Failover.Benchmarks.Compared.Members;
 
@@ -13,12 +12,9 @@ using Failover.Benchmarks.Compared.Members;
 // Compares SIGKILL of a small leader with that of a large one, and with an unhandled exception that writes a crash dump.
 //   joins [RUNS]
 // Compares the time from joining a new election until leading it with etcd's campaign on a new key.
-// The suite starts this same program as its members.
+// The suite starts this same program as the members of the other systems.
 switch (args)
 {
-    case [Contender.OfFailover, "member", var name, var directory, .. var ports]:
-        await BenchMember.RunAsync(name, directory, ports);
-        return;
     case [Contender.OfEtcd, var server, var seconds, "member", var name, ..]:
         await ElectedHost.RunAsync(new EtcdElection(server, int.Parse(seconds, CultureInfo.InvariantCulture), name));
         return;

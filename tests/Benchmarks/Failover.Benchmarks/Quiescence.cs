@@ -11,22 +11,30 @@ internal static class Quiescence
     /// <summary>Longer than any pause within a warm-up.</summary>
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>Bounds the wait, because tiered compilation can continue for minutes.</summary>
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(12);
+    /// <summary>Bounds the wait, because tiered compilation can continue for minutes. It covers six members that start together.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
     /// <summary>Waits for the given time, and then until the members are idle.</summary>
     public static async Task WaitAsync(IEnumerable<MemberProcess> members, TimeSpan time)
     {
         await Task.Delay(time, TimeProvider.System);
-        for (var waited = TimeSpan.Zero; waited < MaxWait; waited += SampleTime)
+        await BecomeIdleAsync(members, MaxWait);
+    }
+
+    /// <summary>Returns whether the members became idle before the timeout.</summary>
+    public static async Task<bool> BecomeIdleAsync(IEnumerable<MemberProcess> members, TimeSpan timeout)
+    {
+        for (var waited = TimeSpan.Zero; waited < timeout; waited += SampleTime)
         {
             var before = CpuTimeOf(members);
             await Task.Delay(SampleTime, TimeProvider.System);
             if (CpuTimeOf(members) - before < SampleTime * (IdleShare + (IdleSharePerMember * members.Count())))
             {
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     public static TimeSpan CpuTimeOf(IEnumerable<MemberProcess> members) =>

@@ -140,7 +140,14 @@ internal sealed class OldClusterRun(CliVoters voters, int elections)
     }
 
     /// <summary>Waits until the members are idle. Their warm-up ends meanwhile, and a lease that was not renewed expires.</summary>
-    private Task SettleAsync() => Quiescence.WaitAsync(Members, TimeSpan.FromSeconds(3));
+    private async Task SettleAsync()
+    {
+        await Task.Delay(TimeSpan.FromSeconds(3), TimeProvider.System);
+        if (!await Quiescence.BecomeIdleAsync(Members, MaxStepTime))
+        {
+            throw new TimeoutException($"The members were still busy after {MaxStepTime.TotalSeconds} s.");
+        }
+    }
 
     private bool AreAllLed() => _replicas.Sum(replica => replica.Leading) == elections;
 
