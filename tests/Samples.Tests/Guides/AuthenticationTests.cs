@@ -1,33 +1,24 @@
 using System.Net;
-using System.Net.Http.Json;
-using System.Net.Security;
 using System.Reflection;
 using System.Security.Claims;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Failover.AspNetCore;
-using Failover.Audit;
-using Failover.Operations;
-using Failover.Testing;
-using Microsoft.AspNetCore.Authentication.Certificate;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.TestHost;
-using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 using Samples.Tests.Docs;
+using static Samples.Tests.Guides.AuthenticatedSite;
 
 namespace Samples.Tests.Guides;
 
 /// <summary>The recipes in <c>docs/operations/authentication.md</c>, in an application that has its own login and API.</summary>
 public sealed class AuthenticationTests
 {
-    private const string PagePath = "docs/operations/authentication.md";
-    private const string Status = "/failover/status";
     private const string SignIn = "/failover/sign-in";
 
     // Each of these texts occurs in one example.
@@ -37,14 +28,12 @@ public sealed class AuthenticationTests
     private const string LoginAndBearer = "AddPolicyScheme";
     private const string TokenInCookie = "OnMessageReceived";
     private const string SharedKey = "OperatorKey";
-    private const string Certificates = "AddCertificate";
     private const string Teams = "new OwnTeam()";
     private const string Actor = "    .ConfigureHttp(http => http.ActorClaim";
     private const string Proxy = "UseForwardedHeaders";
     private const string Port = "RequireHost";
 
     private static readonly DocsPage Page = new(PagePath);
-    private static readonly SymmetricSecurityKey ProviderKey = new(RandomNumberGenerator.GetBytes(32));
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -56,7 +45,7 @@ public sealed class AuthenticationTests
     [InlineData(LoginAndBearer)]
     [InlineData(TokenInCookie)]
     [InlineData(SharedKey)]
-    [InlineData(Certificates)]
+    [InlineData(ClientCertificateRecipeTests.Example)]
     [InlineData(Teams)]
     [InlineData(Actor)]
     [InlineData(Proxy)]
@@ -113,13 +102,13 @@ public sealed class AuthenticationTests
             "CookieAuthenticationDefaults.",
             "Microsoft.AspNetCore.Authentication.OpenIdConnect.OpenIdConnectDefaults.",
             StringComparison.Ordinal));
-        await using var cluster = CreateCluster(page.LoadApplication(LoginAndBearer), AddOpenIdConnect);
+        await using var cluster = CreateCluster(page.LoadApplication(LoginAndBearer), FakeIdentityProvider.AddOpenIdConnect);
         var member = await StartAsync(cluster);
         using var browser = OpenBrowser(member);
         using var client = OpenBrowser(member, bearer: OperatorToken);
         using var expired = OpenBrowser(member, bearer: ExistingApplication.CreateToken("alice", "operators", isExpired: true));
 
-        await SignInWithOpenIdConnectAsync(browser);
+        await FakeIdentityProvider.SignInAsync(browser);
 
         Assert.Equal("id-alice", (await PauseAsync(member, browser)).Actor);
         Assert.Equal("id-alice", (await PauseAsync(member, client)).Actor);
@@ -131,13 +120,13 @@ public sealed class AuthenticationTests
     {
         await using var cluster = CreateCluster(Page.LoadApplication(Actor), builder =>
         {
-            AddOpenIdConnect(builder);
+            FakeIdentityProvider.AddOpenIdConnect(builder);
             AddOperatorPolicy(builder, "OpenIdConnect");
         });
         var member = await StartAsync(cluster);
         using var browser = OpenBrowser(member);
 
-        await SignInWithOpenIdConnectAsync(browser);
+        await FakeIdentityProvider.SignInAsync(browser);
 
         Assert.Equal("id-alice", (await PauseAsync(member, browser)).Actor);
     }
@@ -149,17 +138,43 @@ public sealed class AuthenticationTests
         await using var cluster = CreateCluster(Page.LoadApplication(Bearer), hasBearerScheme: false, prepare: builder =>
         {
             AddOperatorPolicy(builder, JwtBearerDefaults.AuthenticationScheme);
-            builder.Services.Configure<JwtBearerOptions>(JwtBearerDefaults.AuthenticationScheme, bearer =>
-                bearer.Configuration = new() { Issuer = "https://identity.example", SigningKeys = { ProviderKey } });
+            FakeIdentityProvider.ReplaceBearerMetadata(builder);
         });
         var member = await StartAsync(cluster);
         using var browser = OpenBrowser(member);
-        using var client = OpenBrowser(member, bearer: IssueProviderToken("preferred_username", "alice@example.org"));
+        using var client = OpenBrowser(member, bearer: FakeIdentityProvider.IssueToken("preferred_username", "alice@example.org"));
 
         await PostAsync(browser, "/login?name=carol&role=customers");
 
         Assert.StartsWith("name=carol", await browser.GetStringAsync("/account", Token), StringComparison.Ordinal);
         Assert.Equal("alice@example.org", (await PauseAsync(member, client)).Actor);
+    }
+
+    /// <summary><c>dotnet user-jwts create</c> writes these settings, and issues a token with these claims.</summary>
+    [Fact]
+    public async Task The_bearer_scheme_accepts_a_token_of_user_jwts()
+    {
+        const string Scheme = "Authentication:Schemes:Bearer", Issuer = "dotnet-user-jwts", Audience = "http://localhost:5000";
+        var secret = RandomNumberGenerator.GetBytes(32);
+        await using var cluster = CreateCluster(Page.LoadApplication(Bearer), hasBearerScheme: false, prepare: builder =>
+        {
+            AddOperatorPolicy(builder, JwtBearerDefaults.AuthenticationScheme);
+            FakeIdentityProvider.ReplaceBearerMetadata(builder);
+            builder.Configuration[$"{Scheme}:ValidAudiences:0"] = Audience;
+            builder.Configuration[$"{Scheme}:ValidIssuer"] = builder.Configuration[$"{Scheme}:SigningKeys:0:Issuer"] = Issuer;
+            builder.Configuration[$"{Scheme}:SigningKeys:0:Value"] = Convert.ToBase64String(secret);
+        });
+        var member = await StartAsync(cluster);
+        var token = new JsonWebTokenHandler().CreateToken(new SecurityTokenDescriptor
+        {
+            Issuer = Issuer,
+            Audience = Audience,
+            Subject = new ClaimsIdentity([new("unique_name", "alice"), new("sub", "alice"), new("role", "operators")]),
+            SigningCredentials = new(new SymmetricSecurityKey(secret), SecurityAlgorithms.HmacSha256),
+        });
+        using var client = OpenBrowser(member, bearer: token);
+
+        Assert.Equal("alice", (await PauseAsync(member, client)).Actor);
     }
 
     [Theory]
@@ -221,39 +236,6 @@ public sealed class AuthenticationTests
     }
 
     [Fact]
-    public async Task Only_the_operators_port_requires_a_client_certificate()
-    {
-        using var sitePort = new ReservedPort();
-        using var operatorsPort = new ReservedPort();
-        var (site, operators) = ($"https://127.0.0.1:{sitePort.Number}", $"https://127.0.0.1:{operatorsPort.Number}");
-        var authority = new TestAuthority();
-        using var server = authority.Issue("localhost");
-        using var desk = authority.Issue("ops-desk");
-        using var other = authority.Issue("another-desk");
-        var page = new DocsPage(PagePath, edit: example => example.Replace(", O=Example", "", StringComparison.Ordinal));
-        await using var cluster = CreateCluster(page.LoadApplication(Certificates), builder =>
-        {
-            builder.Configuration["Kestrel:Endpoints:Site:Url"] = site;
-            builder.Configuration["Kestrel:Endpoints:Operators:Url"] = operators;
-            builder.WebHost.UseKestrel(kestrel => kestrel.Configure(builder.Configuration.GetSection("Kestrel")));
-            Trust(builder, authority, server);
-        });
-        var member = await StartAsync(cluster);
-        using var customer = Connect(site, server, own: null);
-        using var anonymous = Connect(operators, server, own: null);
-        using var stranger = Connect(operators, server, other);
-        using var client = Connect(operators, server, desk);
-
-        Assert.Equal("Healthy", await customer.GetStringAsync("/health", Token));
-        await PostAsync(customer, "/login?name=carol&role=customers");
-        Assert.StartsWith("name=carol", await customer.GetStringAsync("/account", Token), StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.Forbidden, await GetAsync(customer, Status));
-        await Assert.ThrowsAsync<HttpRequestException>(() => GetAsync(anonymous, Status));
-        Assert.Equal(HttpStatusCode.Forbidden, await GetAsync(stranger, Status));
-        Assert.Equal("ops-desk", (await PauseAsync(member, client)).Actor);
-    }
-
-    [Fact]
     public async Task Behind_a_proxy_the_application_and_the_audit_trail_see_the_client()
     {
         await using var cluster = CreateCluster(Page.LoadApplication(Proxy), builder =>
@@ -296,93 +278,8 @@ public sealed class AuthenticationTests
         await ExistingApplication.AssertUnchangedAsync(member);
     }
 
-    private static RecipeCluster CreateCluster(
-        Func<WebApplicationBuilder, WebApplication> recipe, Action<WebApplicationBuilder>? prepare = null, bool hasBearerScheme = true)
-    {
-        return new(ExistingApplication.With(Build, hasBearerScheme));
-
-        WebApplication Build(WebApplicationBuilder builder)
-        {
-            builder.Services.AddFailover().AddElection("orders");
-            prepare?.Invoke(builder);
-            var app = recipe(builder);
-            app.MapFailover("/failover");
-            return app;
-        }
-    }
-
-    private static async Task<RecipeMember> StartAsync(RecipeCluster cluster)
-    {
-        var member = await cluster.StartVoterAsync();
-        await member.Election.WaitForLeadershipAsync(Token).SoonAsync();
-        return member;
-    }
-
     private static void AddOperatorPolicy(WebApplicationBuilder builder, string scheme) => builder.Services.AddAuthorizationBuilder()
         .AddPolicy(FailoverPolicies.Operate, policy => policy.AddAuthenticationSchemes(scheme).RequireRole("operators"));
-
-    private static void AddOpenIdConnect(WebApplicationBuilder builder) => builder.Services.AddAuthentication().AddOpenIdConnect(openId =>
-    {
-        openId.ClientId = "orders";
-        openId.Configuration = new()
-        {
-            Issuer = "https://identity.example",
-            AuthorizationEndpoint = "https://identity.example/authorize",
-            SigningKeys = { ProviderKey },
-        };
-    });
-
-    /// <summary>Takes the part of the provider, which posts its token to the application.</summary>
-    private static async Task SignInWithOpenIdConnectAsync(HttpClient browser)
-    {
-        using var challenge = await browser.GetAsync("/failover/", Token);
-        var request = QueryHelpers.ParseQuery(challenge.Headers.Location!.Query);
-        var response = new Dictionary<string, string>
-        {
-            ["state"] = request["state"].ToString(),
-            ["id_token"] = IssueProviderToken("nonce", request["nonce"].ToString()),
-        };
-        Assert.Equal(HttpStatusCode.Redirect, await PostAsync(browser, "/signin-oidc", response));
-    }
-
-    private static string IssueProviderToken(string claim, string value) => new JsonWebTokenHandler().CreateToken(
-        new SecurityTokenDescriptor
-        {
-            Issuer = "https://identity.example",
-            Audience = "orders",
-            SigningCredentials = new(ProviderKey, SecurityAlgorithms.HmacSha256),
-            Subject = new ClaimsIdentity([new("sub", "id-alice"), new("roles", "operators"), new(claim, value)]),
-        });
-
-    /// <summary>Replaces the machine's trust store, which a test must not change.</summary>
-    private static void Trust(WebApplicationBuilder builder, TestAuthority authority, X509Certificate2 server)
-    {
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.ConfigureHttpsDefaults(https =>
-        {
-            https.ServerCertificate = server;
-            https.AllowAnyClientCertificate();
-        }));
-        builder.Services.Configure<CertificateAuthenticationOptions>(CertificateAuthenticationDefaults.AuthenticationScheme, options =>
-        {
-            options.ChainTrustValidationMode = X509ChainTrustMode.CustomRootTrust;
-            options.CustomTrustStore.Add(authority.Root);
-        });
-    }
-
-    private static HttpClient Connect(string address, X509Certificate2 server, X509Certificate2? own)
-    {
-        var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => server.Equals(certificate);
-        handler.SslOptions.ClientCertificateContext = own is null ? null : SslStreamCertificateContext.Create(own, null);
-        return new(handler) { BaseAddress = new(address) };
-    }
-
-    private static HttpClient OpenBrowser(RecipeMember member, CookieContainer? cookies = null, string? bearer = null)
-    {
-        var browser = ApplicationBehavior.OpenBrowser(member.Application, cookies ?? new());
-        browser.DefaultRequestHeaders.Authorization = bearer is null ? null : new("Bearer", bearer);
-        return browser;
-    }
 
     private static async Task AssertLoginAdmitsOnlyOperatorsAsync(HttpClient browser)
     {
@@ -399,36 +296,4 @@ public sealed class AuthenticationTests
         await ExistingApplication.ObserveWithoutRecipeAsync(),
         await ApplicationBehavior.ObserveAsync(member.Application, cookies),
         strict: true);
-
-    /// <summary>Pauses and resumes the election, and returns the audit record of the pause.</summary>
-    private static async Task<AuditRecord> PauseAsync(RecipeMember member, HttpClient client)
-    {
-        var reason = $"reason {Guid.NewGuid()}";
-        using var paused = await client.PostAsJsonAsync("/failover/elections/orders/pause", new { reason }, Token);
-        Assert.True(paused.IsSuccessStatusCode, $"{paused.StatusCode}: {await paused.Content.ReadAsStringAsync(Token)}");
-        using var resumed = await client.PostAsJsonAsync("/failover/elections/orders/resume", new { }, Token);
-        resumed.EnsureSuccessStatusCode();
-        return await FindRecordAsync(member, reason);
-    }
-
-    private static async Task<AuditRecord> FindRecordAsync(RecipeMember member, string reason)
-    {
-        await Eventually.TrueAsync(() => Find() is not null);
-        return Find()!;
-
-        AuditRecord? Find() => member.Get<IFailoverOperations>().ReadAudit(0, 100).FirstOrDefault(record => record.Reason == reason);
-    }
-
-    private static async Task<HttpStatusCode> GetAsync(HttpClient client, string path)
-    {
-        using var response = await client.GetAsync(path, Token);
-        return response.StatusCode;
-    }
-
-    private static async Task<HttpStatusCode> PostAsync(HttpClient client, string path, Dictionary<string, string>? fields = null)
-    {
-        using var form = new FormUrlEncodedContent(fields ?? []);
-        using var response = await client.PostAsync(path, form, Token);
-        return response.StatusCode;
-    }
 }
