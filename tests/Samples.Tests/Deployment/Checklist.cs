@@ -9,11 +9,13 @@ internal sealed partial class Checklist
 
     public Checklist()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "deploy", "production.md")).ReplaceLineEndings("\n");
-        _blocks = new(NumberedStep().Matches(page)
+        _blocks = new(NumberedStep().Matches(Read("deploy", "production.md"))
             .SelectMany(step => ShellBlock().Matches(step.Value))
             .Select(block => block.Groups[1].Value));
     }
+
+    /// <summary>The Prometheus configuration that the monitoring page gives for the checklist's voters.</summary>
+    public static string ScrapeConfig => ScrapeBlock().Matches(Read("operations", "monitoring.md")).Single().Value;
 
     public IReadOnlyCollection<string> Remaining => _blocks;
 
@@ -26,9 +28,15 @@ internal sealed partial class Checklist
         return block;
     }
 
+    private static string Read(string folder, string page) =>
+        File.ReadAllText(Path.Combine(Repository.Root, "docs", folder, page)).ReplaceLineEndings("\n");
+
     [GeneratedRegex(@"^## \d+\. .*?(?=^## |\z)", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex NumberedStep();
 
     [GeneratedRegex(@"^ *```sh\n(.*?)^ *```", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex ShellBlock();
+
+    [GeneratedRegex("^scrape_configs:[^`]*", RegexOptions.Multiline)]
+    private static partial Regex ScrapeBlock();
 }

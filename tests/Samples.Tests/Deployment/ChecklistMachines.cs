@@ -10,7 +10,7 @@ internal sealed class ChecklistMachines : IAsyncDisposable
 
     private static readonly string[] Names = ["shop1", "shop2", "shop3", "web1", "web2", Workstation];
     private static readonly string[] MachineFolders = ["/etc/failover", "/etc/shop", "/var/lib/failover"];
-    private static readonly string[] Tools = ["bash", "curl", "jq", "openssl", "python3"];
+    private static readonly string[] Tools = ["bash", "curl", "jq", "openssl", "prometheus", "python3"];
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>Provides the CLI, and answers its prompts. Like an operator, it approves again if the evidence has just changed.</summary>

@@ -4,7 +4,7 @@ namespace Samples.Tests.Deployment;
 
 /// <summary>
 /// Runs the commands of docs/deploy/production.md in their order. The test adds only what the page describes in prose: it copies the files,
-/// supplies the application's own settings and the webhook, and kills the leader.
+/// supplies the application's own settings and the webhook, starts Prometheus, and kills the leader.
 /// </summary>
 [Collection(nameof(NamedHosts))]
 public sealed class ProductionChecklistTests
@@ -34,6 +34,12 @@ public sealed class ProductionChecklistTests
           jq --raw-output '[.elections[].candidates[].member] - [.members[] | select(.unfit).name] | .[]'
         """;
 
+    private const string CountScrapedVoters =
+        """
+        curl --fail --silent --show-error --data 'query=failover_voters{failover_cluster="shop"}' http://127.0.0.1:9090/api/v1/query |
+          jq '.data.result | length'
+        """;
+
     private static readonly string[] Voters = ["n1", "n2", "n3"];
     private static readonly string[] Replicas = ["web1", "web2"];
 
@@ -57,6 +63,7 @@ public sealed class ProductionChecklistTests
         }
 
         await machines.RunAsync(_checklist.Take(Workstation, "failover status --check"));
+        await ScrapeVotersAsync(machines);
         Assert.Contains("Time without a leader", await machines.RunAsync(_checklist.Take(Workstation, "failover drill")));
 
         var leader = await FindLeaderAsync(machines);
@@ -121,6 +128,24 @@ public sealed class ProductionChecklistTests
         var table = await machines.RunAsync(_checklist.Take(Workstation, "failover status"));
 
         Assert.All(names.Concat(Voters), name => Assert.Contains($"\n{name} ", table));
+    }
+
+    private static async Task ScrapeVotersAsync(ChecklistMachines machines)
+    {
+        await using var prometheus = machines.Start(
+            ChecklistMachines.Workstation,
+            $$"""
+            cp certs/ca.crt failover-ca.crt
+            cp monitoring.token failover-token
+            cat > prometheus.yml <<'END'
+            global: { scrape_interval: 2s }
+            {{Checklist.ScrapeConfig.Replace("/etc/prometheus/", "", StringComparison.Ordinal)}}
+            END
+            prometheus --config.file prometheus.yml --storage.tsdb.path prometheus --web.listen-address 127.0.0.1:9090
+            """);
+        await ChecklistMachines.WaitForLineAsync(prometheus, "Server is ready");
+        await Eventually.TrueAsync(
+            "Prometheus has the metrics of all voters", async () => await machines.RunAsync(CountScrapedVoters) == $"{Voters.Length}");
     }
 
     private static bool IsApprovalByAlice(string auditRow) =>
