@@ -209,6 +209,24 @@ public sealed class BatchedAlertTests
         Assert.EndsWith("but others remain.", resolution.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("orders.")]
+    [InlineData("tenant~")]
+    public void A_reported_vacancy_does_not_delay_the_requests_of_other_elections(string prefix)
+    {
+        string[] others = [$"{prefix}1", $"{prefix}2", $"{prefix}3"];
+        _scene.Crash($"{prefix}0");
+        _scene.Lead(others);
+        Assert.Equal(Alert.NobodyLeads, Assert.Single(_scene.Until(30)).Event);
+
+        _scene.Crash(others);
+        _scene.OpenRequest(others);
+
+        var requests = Assert.Single(_scene.Until(31));
+        Assert.Equal(Alert.RequestOpened, requests.Event);
+        Assert.Equal(others, requests.Elections);
+    }
+
     [Fact]
     public void The_first_request_is_reported_at_once_and_later_ones_after_the_batching_delay()
     {
