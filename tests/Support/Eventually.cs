@@ -12,11 +12,12 @@ internal static class Eventually
     /// <summary>Polls a condition that is cheap to evaluate. A timeout reports its source text, and the result of <c>otherwise</c>.</summary>
     public static Task TrueAsync(
         Func<bool> condition, Func<string>? otherwise = null, [CallerArgumentExpression(nameof(condition))] string expression = "") =>
-        PollAsync(() => Task.FromResult(condition()), TimeSpan.FromMilliseconds(1), () => $"{expression} is false. {otherwise?.Invoke()}");
+        PollAsync(
+            () => Task.FromResult(condition()), TimeSpan.FromMilliseconds(1), Limit, () => $"{expression} is false. {otherwise?.Invoke()}");
 
     /// <summary>Polls a condition that needs I/O.</summary>
-    public static Task TrueAsync(string what, Func<Task<bool>> condition) =>
-        PollAsync(condition, TimeSpan.FromMilliseconds(20), () => what);
+    public static Task TrueAsync(string what, Func<Task<bool>> condition, TimeSpan? limit = null) =>
+        PollAsync(condition, TimeSpan.FromMilliseconds(20), limit ?? Limit, () => what);
 
     /// <summary>Advances a fake clock until the task has completed.</summary>
     public static async Task DoneAsync(this FakeTimeProvider clock, Task task, TimeSpan step)
@@ -47,14 +48,14 @@ internal static class Eventually
         return cancelled.Task.SoonAsync();
     }
 
-    private static async Task PollAsync(Func<Task<bool>> condition, TimeSpan interval, Func<string> describe)
+    private static async Task PollAsync(Func<Task<bool>> condition, TimeSpan interval, TimeSpan limit, Func<string> describe)
     {
         var start = TimeProvider.System.GetTimestamp();
         while (!await condition())
         {
-            if (TimeProvider.System.GetElapsedTime(start) > Limit)
+            if (TimeProvider.System.GetElapsedTime(start) > limit)
             {
-                Assert.Fail($"Timed out after {Limit.TotalSeconds} s: {describe()}");
+                Assert.Fail($"Timed out after {limit.TotalSeconds} s: {describe()}");
             }
 
             await Task.Delay(interval, TimeProvider.System, TestContext.Current.CancellationToken);

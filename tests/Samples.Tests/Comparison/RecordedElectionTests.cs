@@ -8,6 +8,8 @@ using TaskDispatch.Records;
 namespace Samples.Tests.Comparison;
 
 /// <summary>Replays of real elections obey <see cref="ReplayRules"/>. Each line of the data file is an unusual one.</summary>
+/// <remarks>The class runs alone, because its busy threads keep the processes of other tests from starting in time.</remarks>
+[Collection<RunsAlone>]
 public sealed class RecordedElectionTests
 {
     private const string FileName = "elections.jsonl";

@@ -12,6 +12,9 @@ public sealed class RabbitMqServer : IAsyncDisposable
     // Debian's wrapper in /usr/sbin would switch to the system's account and directories.
     private const string Program = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 
+    /// <summary>The node's startup is CPU-bound, and can take more than a minute while other tests start their clusters.</summary>
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(5);
+
     private readonly TempDirectory _folder = new();
     private readonly ReservedPort _amqp = new();
     private readonly ReservedPort _distribution = new();
@@ -77,19 +80,21 @@ public sealed class RabbitMqServer : IAsyncDisposable
             },
         });
 
-        await Eventually.TrueAsync("RabbitMQ accepts no connection", async () =>
+        await Eventually.TrueAsync("RabbitMQ accepts no connection", () => AcceptsConnectionAsync(node), StartTimeout);
+    }
+
+    private async Task<bool> AcceptsConnectionAsync(Process node)
+    {
+        Assert.False(node.HasExited, $"RabbitMQ has exited:\n{string.Join('\n', _output)}");
+        try
         {
-            Assert.False(node.HasExited, $"RabbitMQ has exited:\n{string.Join('\n', _output)}");
-            try
-            {
-                await using var connection = await Factory.CreateConnectionAsync(TestContext.Current.CancellationToken);
-                return true;
-            }
-            catch (BrokerUnreachableException)
-            {
-                return false;
-            }
-        });
+            await using var connection = await Factory.CreateConnectionAsync(TestContext.Current.CancellationToken);
+            return true;
+        }
+        catch (BrokerUnreachableException)
+        {
+            return false;
+        }
     }
 
     private Process Start(ProcessStartInfo start)
