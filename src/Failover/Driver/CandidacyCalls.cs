@@ -15,7 +15,7 @@ internal sealed class CandidacyCalls(DriverContext context)
     private readonly Lock _gate = new();
 
     /// <summary>The waiting calls. While there are any after <see cref="Open"/>, the inbox has an input that takes them.</summary>
-    private readonly Queue<Call> _calls = [];
+    private Queue<Call> _calls = [];
 
     /// <summary>Null until <see cref="Open"/>.</summary>
     private ElectionNotifier? _notifier;
@@ -58,6 +58,7 @@ internal sealed class CandidacyCalls(DriverContext context)
     {
         lock (_gate)
         {
+            DropUndoneJoins();
             _notifier = notifier;
             Schedule(notifier);
         }
@@ -98,6 +99,30 @@ internal sealed class CandidacyCalls(DriverContext context)
 
             return call.Completion.Task;
         }
+    }
+
+    /// <summary>
+    /// Drops each join that a later leave has undone. A leave before <see cref="Open"/> has already completed, so nothing would end a
+    /// leadership that began between the two calls.
+    /// </summary>
+    private void DropUndoneJoins()
+    {
+        HashSet<string> leftLater = [];
+        Stack<Call> kept = [];
+        foreach (var call in _calls.Reverse())
+        {
+            if (call.Kind == Kind.Leave)
+            {
+                leftLater.Add(call.Name);
+            }
+
+            if (call.Kind != Kind.Join || !leftLater.Contains(call.Name))
+            {
+                kept.Push(call);
+            }
+        }
+
+        _calls = new Queue<Call>(kept);
     }
 
     private void Schedule(ElectionNotifier notifier)
