@@ -43,7 +43,7 @@ internal static class RemovalRules
         };
     }
 
-    /// <summary>Removes elections that have no live candidate, and therefore no leader. Returns why it had no effect, or null.</summary>
+    /// <summary>Removes elections that have no live candidate. Returns why it had no effect, or null.</summary>
     public static string? Remove(Transition transition, Command.Remove command)
     {
         var name = command.Election;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Failover.Operations;
 using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -39,6 +40,27 @@ public sealed class GroupCallTests : IDisposable
         Assert.False(standby.IsLeader);
         _tenants.MayStop.SetResult();
         await standby.WaitForLeadershipAsync(Token).SoonAsync();
+    }
+
+    [Fact]
+    public async Task A_key_cannot_be_removed_while_its_last_leader_is_stopping()
+    {
+        await using var cluster = await StartAsync(TimeSpan.FromHours(1));
+        var groups = cluster["n1"].Groups;
+        var operations = cluster["n1"].Operations();
+        var candidacy = await groups.JoinAsync(Tenant, Stuck, Token);
+        await WaitUntilServedAsync(Stuck);
+        var leaving = groups.LeaveAsync(Tenant, Stuck, Token);
+        await Eventually.TrueAsync(() => operations.Status.Elections is [{ Candidates: [] }]);
+
+        var removal = new OperatorCommand.RemoveElection(candidacy.Name, new OperatorNote("ann", "obsolete", "key"));
+        var result = await operations.ExecuteAsync(removal, Token).SoonAsync();
+        _tenants.MayStop.SetResult();
+
+        Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
+        Assert.Contains("is still led by n1", result.Message, StringComparison.Ordinal);
+        await leaving.SoonAsync();
+        await Eventually.TrueAsync(() => operations.Status.Elections is []);
     }
 
     [Fact]

@@ -10,7 +10,8 @@ internal static class ElectionRemoval
     public static IEnumerable<Command> Plan(TermContext context, ClusterState state, OperatorCommand.RemoveElection command)
     {
         var verdict = FormatGate.Check(context, state);
-        if ((verdict.Rejection ?? RemovalRules.FindObstacle(state, command.Election)) is { } obstacle)
+        var obstacle = verdict.Rejection ?? RemovalRules.FindObstacle(state, command.Election) ?? WhyStillLed(state, command.Election);
+        if (obstacle is not null)
         {
             return [CommandTranslator.Refuse(command, OperatorOutcome.Conflict, obstacle)];
         }
@@ -28,6 +29,15 @@ internal static class ElectionRemoval
 
         return [new Command.RaiseFormat(DataFormat.WithRemovals), removal with { Remark = DescribeRaise(context, state) }];
     }
+
+    /// <summary>
+    /// A member that has left a key is no longer a candidate, but leads until its services have stopped. The state machine cannot check
+    /// this, because earlier releases apply the same log.
+    /// </summary>
+    private static string? WhyStillLed(ClusterState state, string election) =>
+        state.Elections.GetValueOrDefault(election)?.Leader is { } leader
+            ? $"{election} is still led by {leader.Member}; wait until its leader services have stopped, or stop that member first"
+            : null;
 
     private static string DescribeRaise(TermContext context, ClusterState state) =>
         $"this begins data format {DataFormat.WithRemovals}, which cannot be undone: releases before 1.0 can no longer join the cluster or "
