@@ -36,7 +36,8 @@ internal static class ElectionRemoval
     /// </summary>
     private static string? WhyStillLed(ClusterState state, string election) =>
         state.Elections.GetValueOrDefault(election)?.Leader is { } leader
-            ? $"{election} is still led by {leader.Member}; wait until its leader services have stopped, or stop that member first"
+            ? $"{election} is still led by {leader.Member}, which has left it; wait until its leader services have stopped, "
+                + "after which the election normally disappears by itself"
             : null;
 
     private static string DescribeRaise(TermContext context, ClusterState state) =>
