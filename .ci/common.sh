@@ -30,6 +30,9 @@ step() {
   return "$result"
 }
 
+# Dynamic PGO slows the compiler down on two cores. It is not disabled globally, because the tests need the runtime's defaults.
+without_pgo() { DOTNET_TieredPGO=0 "$@"; }
+
 install_packages() {
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
 }

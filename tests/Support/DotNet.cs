@@ -11,7 +11,9 @@ internal static class DotNet
     private static readonly string Host = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 
     /// <summary>Runs a command, and returns what it printed. Fails with that text if it did not succeed.</summary>
-    public static Task<string> RunAsync(string directory, params string[] arguments) => RunProgramAsync(Host, directory, arguments);
+    /// <remarks>Dynamic PGO is disabled, because it slows the compiler down on two cores.</remarks>
+    public static Task<string> RunAsync(string directory, params string[] arguments) =>
+        RunProgramAsync(Host, directory, arguments, ("DOTNET_TieredPGO", "0"));
 
     /// <summary>Runs a program that was built or installed, under this SDK's runtime.</summary>
     public static Task<string> RunProgramAsync(string program, string directory, params string[] arguments) =>
