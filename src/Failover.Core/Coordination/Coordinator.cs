@@ -378,11 +378,11 @@ internal sealed class Coordinator
         term.Reports.Record(plan);
         term.Partitions.Record(plan);
         term.Releases.Record(plan, isStateComplete: !term.HasProposalFailed);
-        term.Operators.Handle(plan);
+        term.Operators.Handle(plan, isStateComplete: !term.HasProposalFailed);
         term.Policies.Reconcile(plan);
         VisitElections(term, plan);
         term.Balancer.Rebalance(plan, WallClock);
-        if (plan.IsEmpty)
+        if (plan.IsEmpty && !plan.IsBarrier)
         {
             _stepDown.StepDownIfUseful(context, term.Candidates, term.Starvation, term.ReadIndex.SlowAt);
             return;

@@ -31,6 +31,9 @@ internal sealed class EntryPlan(ClusterState state, string coordinator)
 
     public bool IsEmpty => _commands.Count == 0;
 
+    /// <summary>Whether to propose the entry even if it is empty. Once it is applied, so is every earlier entry in the log.</summary>
+    public bool IsBarrier { get; set; }
+
     public bool IsFull => _commands.Count >= Limit || _bytes >= MaxBytes;
 
     public ImmutableArray<Command> Commands => [.. _commands];

@@ -52,6 +52,7 @@ internal sealed class ActingLeaderships(
             return;
         }
 
+        _earlyRequests.Remove(election, out var earlyRequest);
         if (isStopping || (NameSyntax.GroupOf(election) is not null && !candidacy.Has(election)))
         {
             var reason = isStopping ? MemberIsStopping : ReleaseReasons.Leave;
@@ -68,9 +69,9 @@ internal sealed class ActingLeaderships(
             channel.SendIfOpen(new SessionMessage.Began(election, term));
         }
 
-        if (_earlyRequests.Remove(election, out var release) && release.Term == term)
+        if (earlyRequest is not null)
         {
-            ReleaseRequested(release);
+            ReleaseRequested(state, earlyRequest);
         }
     }
 
@@ -86,6 +87,16 @@ internal sealed class ActingLeaderships(
         {
             _acting.Remove(election);
             output(new SessionOutput.LeadershipEnded(election, term, reason));
+        }
+    }
+
+    /// <summary>Ends the leadership of a removed election. A coordinator of an earlier release can remove a key that is led.</summary>
+    public void Removed(string election)
+    {
+        _released.Remove(election);
+        if (_acting.TryGetValue(election, out var acting))
+        {
+            Vacated(election, acting.Term, "the election was removed");
         }
     }
 
@@ -110,7 +121,7 @@ internal sealed class ActingLeaderships(
     }
 
     /// <summary>Handles a release request from the coordinator.</summary>
-    public void ReleaseRequested(SessionMessage.Release release)
+    public void ReleaseRequested(ClusterState state, SessionMessage.Release release)
     {
         if (_released.TryGetValue(release.Election, out var released) && released.Term == release.Term)
         {
@@ -120,9 +131,9 @@ internal sealed class ActingLeaderships(
         {
             RequestRelease(new SessionMessage.Released(release.Election, release.Term, release.Cause, release.Reason, 0));
         }
-        else if (candidacy.Has(release.Election))
+        else if (!HasEnded(state, release))
         {
-            // This member may not have applied the promotion yet.
+            // This member has not applied the promotion yet. Even if it has left the election, it may join again before it does.
             _earlyRequests[release.Election] = release;
         }
     }
@@ -151,7 +162,6 @@ internal sealed class ActingLeaderships(
     /// <summary>Asks the application to release an election's leadership, if it has one, because the member has left.</summary>
     public void Leave(string election)
     {
-        _earlyRequests.Remove(election);
         if (_acting.TryGetValue(election, out var acting))
         {
             RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, ReleaseReasons.Leave, 0));
@@ -231,6 +241,16 @@ internal sealed class ActingLeaderships(
 
     private static bool HasPreviousLeaderStopped(ClusterState state, string election) =>
         state.Elections.GetValueOrDefault(election)?.History is [.., var previous, _] && !state.IsOpen(previous.Leader);
+
+    private static bool HasEnded(ClusterState state, SessionMessage.Release release)
+    {
+        if (!state.Elections.TryGetValue(release.Election, out var election))
+        {
+            return release.Term <= state.LastRemovedTerm;
+        }
+
+        return release.Term < election.Term || (release.Term == election.Term && election.IsVacant);
+    }
 
     private static bool IsNamed(ClusterState state, SessionId session, string election, long term) =>
         state.Elections.TryGetValue(election, out var found) && found.Leader == session && found.Term == term;

@@ -68,6 +68,9 @@ internal sealed class AppliedStateHandler(
             case ClusterEvent.Vacated vacated when vacated.Leader == lifecycle.Id:
                 leaderships.Vacated(vacated.Election, vacated.Term, $"vacated: {VacancyText.Of(vacated.Cause)}");
                 break;
+            case ClusterEvent.Removed removed:
+                leaderships.Removed(removed.Name);
+                break;
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed class CoordinatorMessageHandler(
                 OnConfirmed(confirmed.Number, now);
                 break;
             case SessionMessage.Release release:
-                leaderships.ReleaseRequested(release);
+                leaderships.ReleaseRequested(lifecycle.State, release);
                 break;
             case SessionMessage.Probe probe:
                 output(new SessionOutput.Probe(probe.Member, probe.EndPoint));

@@ -47,6 +47,12 @@ internal sealed class SessionRole(
             case SessionOutput.EndLease end:
                 EndLease(end);
                 break;
+            case SessionOutput.LeadershipBegan began when HasLeft(began.Election):
+                context.Session.Resign(began.Election, began.Term, VacancyCause.HandedOver, ReleaseReasons.Leave, quarantineMs: 0);
+                break;
+            case SessionOutput.RequestRelease release when HasLeft(release.Election):
+                context.Session.Released(release.Election, release.Term, context.Now);
+                break;
             case SessionOutput.LeadershipBegan began when leases.Current is { } lease:
                 Failpoints.Reach(Failpoint.LeadershipBeginning);
                 notifier.Find(began.Election)?.OnLeadershipBegan(began.Term, lease);
@@ -128,6 +134,9 @@ internal sealed class SessionRole(
         context.Feed.Signal();
         _stopped.TrySetResult();
     }
+
+    /// <summary>Whether the application has finished leaving a key, so that nothing there would release a leadership.</summary>
+    private bool HasLeft(string election) => notifier.Find(election) is null && NameSyntax.GroupOf(election) is not null;
 
     private void Send(SessionOutput.Send send)
     {

@@ -160,12 +160,12 @@ internal sealed class ElectionGroups(
         }
     }
 
-    /// <summary>Reports a position unless the leave has begun, because a later position would never be freed.</summary>
+    /// <summary>Reports a candidate's position unless its leave has begun, because only that leave frees the position.</summary>
     public void ReportPosition(JoinedElection joined, long position)
     {
         lock (_gate)
         {
-            if (joined.LeaveTask is null)
+            if (joined.LeaveTask is null && IsCandidateOf(joined.Key.Group))
             {
                 joined.Election.ReportPosition(position);
             }
@@ -183,6 +183,8 @@ internal sealed class ElectionGroups(
 
     /// <summary>Whether the caller is a leader service of this election, which would deadlock if it waited for its own end.</summary>
     private static bool IsCalledByServiceOf(JoinedElection joined) => LeaderServiceRunner.CurrentLeadership?.Election == joined.Name;
+
+    private bool IsCandidateOf(string group) => driver.Settings.Groups.ContainsKey(group);
 
     private JoinedElection? Find(string election)
     {
@@ -262,7 +264,7 @@ internal sealed class ElectionGroups(
         CheckCanJoin(wanted.Count - current.Length);
         Task[] leaves = [.. current.Where(joined => !wanted.Contains(joined.Key)).Select(LeaveAsync)];
         PendingJoin[] joins = [.. wanted.Where(key => Find(key.Election) is null).Select(key => Join(key, isFromKeyList: true))];
-        if (driver.Settings.Groups.ContainsKey(group))
+        if (IsCandidateOf(group))
         {
             driver.Candidacies.RecordKeyList(group, isComplete);
         }
@@ -312,8 +314,11 @@ internal sealed class ElectionGroups(
     {
         await joined.PreviousLeave.ConfigureAwait(false);
 
+        // An observer has nothing to withdraw, and its leave would retire a key whose candidates are down.
+        var withdrawal = IsCandidateOf(joined.Key.Group) ? driver.Candidacies.LeaveAsync(joined.Name) : Task.CompletedTask;
+
         // Yields, so that the rest never runs before the caller has marked the candidacy as leaving.
-        await driver.Candidacies.LeaveAsync(joined.Name).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await withdrawal.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await joined.Election.CompleteAfterLeaving().ConfigureAwait(false);
         driver.Candidacies.Forget(joined.Name);
         registry.Remove(joined.Election);

@@ -222,6 +222,12 @@ internal sealed class LeaderElection(
                 return;
             }
 
+            if (_hasLeft)
+            {
+                ResignAfterLeaving(term);
+                return;
+            }
+
             End(_leadership, $"term {term} began");
             var leadership = new HeldLeadership(Name, term, lease, watchdog, Key) { Owner = Candidacy ?? this };
             if (_isStopping)
@@ -328,7 +334,7 @@ internal sealed class LeaderElection(
         }
     }
 
-    /// <summary>Ends the streams and the waits for a leadership. Call it once the driver can begin no further leadership.</summary>
+    /// <summary>Ends the streams and the waits for a leadership. No leadership begins afterwards.</summary>
     /// <returns>A task that completes when no leader service is running.</returns>
     public Task CompleteAfterLeaving()
     {
@@ -336,6 +342,11 @@ internal sealed class LeaderElection(
         {
             _hasLeft = true;
             _began.TrySetResult();
+            if (Held is { } leadership)
+            {
+                ResignAfterLeaving(leadership.Term);
+            }
+
             Complete();
             return Task.WhenAll(Runners.Select(runner => runner.Idle));
         }
@@ -414,6 +425,8 @@ internal sealed class LeaderElection(
 
     private void ResignForShutdown(HeldLeadership leadership) =>
         driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, ReleaseReasons.Shutdown);
+
+    private void ResignAfterLeaving(long term) => driver.Resign(Name, term, VacancyCause.HandedOver, ReleaseReasons.Leave);
 
     private void Notify(LeadershipEvent leadershipEvent)
     {

@@ -1,5 +1,6 @@
 using Failover.Coordination.Members;
 using Failover.Elections;
+using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
@@ -29,6 +30,10 @@ internal static class ElectionRemoval
 
         return [new Command.RaiseFormat(DataFormat.WithRemovals), removal with { Remark = DescribeRaise(context, state) }];
     }
+
+    /// <summary>Whether the command depends on <see cref="WhyStillLed"/>, which would miss a promotion that is committed late.</summary>
+    public static bool NeedsCompleteState(OperatorCommand command) =>
+        command is OperatorCommand.RemoveElection removal && NameSyntax.GroupOf(removal.Election) is not null;
 
     /// <summary>
     /// A member that has left a key is no longer a candidate, but leads until its services have stopped. The state machine cannot check

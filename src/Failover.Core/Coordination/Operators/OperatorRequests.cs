@@ -30,7 +30,9 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
     public void Completed(OperatorResult result) => Respond(result.Key, result);
 
     /// <summary>Plans the pending commands, and completes those that need no log entry.</summary>
-    public void Handle(EntryPlan plan)
+    /// <param name="plan">The entry being planned.</param>
+    /// <param name="isStateComplete">False if an entry that this coordinator has not applied may precede the planned one.</param>
+    public void Handle(EntryPlan plan, bool isStateComplete)
     {
         foreach (var (key, pending) in _queue.All)
         {
@@ -44,6 +46,10 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
             else if (context.State.Results.TryGetValue(key, out var result))
             {
                 Respond(key, result);
+            }
+            else if (!isStateComplete && ElectionRemoval.NeedsCompleteState(pending.Command))
+            {
+                plan.IsBarrier = true;
             }
             else if (!plan.IsFull && !AwaitsCandidate(plan.State, pending))
             {
