@@ -47,6 +47,9 @@ internal sealed class MemberSession
     /// <summary>Whether the coordinator has accepted this session on the current channel.</summary>
     public bool IsOpen => _channel.IsOpen;
 
+    /// <summary>Whether the last session has ended, and this member will not connect to a coordinator again.</summary>
+    public bool HasStopped => _shutdown.IsDone;
+
     /// <summary>When the channel to the last coordinator was lost. Null while a channel is open, and before the first one opens.</summary>
     public TimeSpan? LostSince => _channel.LostSince;
 

@@ -16,6 +16,8 @@ internal sealed class SessionShutdown(
 
     public bool HasBegun => _phase != Phase.None;
 
+    public bool IsDone => _phase == Phase.Done;
+
     public void Begin()
     {
         if (!HasBegun)

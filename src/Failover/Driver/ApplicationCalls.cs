@@ -124,6 +124,12 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
         var pending = new PendingCommand(command.By);
         var isPosted = Post(_ =>
         {
+            if (Session.HasStopped)
+            {
+                pending.Completion.SetResult(null);
+                return;
+            }
+
             // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
             _commands.Add(pending);
             Session.Submit(command);
@@ -265,15 +271,20 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
         _confirmations.Clear();
     }
 
-    /// <summary>Ends all pending calls, because the loop has ended.</summary>
-    public void Close()
+    /// <summary>Ends the pending commands without a result, because this member has no more sessions.</summary>
+    public void EndCommands()
     {
-        OnLeaseEnded();
         foreach (var pending in _commands)
         {
             pending.Completion.TrySetResult(null);
         }
+    }
 
+    /// <summary>Ends all pending calls, because the loop has ended.</summary>
+    public void Close()
+    {
+        OnLeaseEnded();
+        EndCommands();
         foreach (var waiting in _queries.Values)
         {
             waiting.TrySetException(new FailoverException(HasStopped));

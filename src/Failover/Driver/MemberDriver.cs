@@ -208,11 +208,12 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public void OnRaftTermRefused(string member) => _metrics.RaftTermRefused(member);
 
     /// <inheritdoc />
-    public void OnFailed(Exception error) => _context.Inbox.Post(now =>
+    public void OnFailed(Exception error)
     {
-        _context.Session.Abandon("the member failed", now);
-        Fail(error);
-    });
+        // Two inputs, so that every leadership has ended before the application is notified.
+        _context.Inbox.Post(now => _context.Session.Close("the member failed", now));
+        _context.Inbox.Post(_ => Fail(error));
+    }
 
     private void Fail(Exception error)
     {

@@ -101,6 +101,8 @@ internal sealed class SessionRole(
                 context.Feed.Signal();
                 break;
             case SessionOutput.Stopped:
+                // Posted, because the entry that is being applied may contain a command's result.
+                context.Inbox.Post(_ => context.Calls.EndCommands());
                 _stopped.TrySetResult();
                 break;
         }

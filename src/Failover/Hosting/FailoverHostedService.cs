@@ -38,11 +38,15 @@ internal sealed class FailoverHostedService(
     /// <summary>Completes when this member has left, or has given up trying.</summary>
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>The runtime while it starts. A stop ends its session at once, but leaves closing it to the start.</summary>
+    private MemberRuntime? _starting;
+
     private MemberRuntime? _runtime;
     private StandaloneDirectory? _directory;
     private Task _closed = Task.CompletedTask;
     private bool _isStopping;
     private bool _isReleased;
+    private bool _isCloseRequested;
 
     /// <inheritdoc/>
     public string Member => settings.Self;
@@ -101,20 +105,30 @@ internal sealed class FailoverHostedService(
         }
 
         runtime.Driver.Failed = error => failed.Stop($"This member failed: {error.Message}");
-        elections.Start();
+        lock (_gate)
+        {
+            _starting = runtime;
+            if (_isStopping)
+            {
+                runtime.Driver.Stop();
+            }
+        }
+
         try
         {
-            await runtime.StartAsync(cancellationToken).ConfigureAwait(false);
+            await runtime.StartAsync(elections.Start, cancellationToken).ConfigureAwait(false);
+            _runtime = runtime;
+            runtime.Driver.AcceptCandidacies();
+            start.End();
         }
         catch (OperationCanceledException) when (IsHostStopping)
         {
             // A stop was requested during startup. The normal shutdown path handles it.
-            return;
         }
-
-        _runtime = runtime;
-        runtime.Driver.AcceptCandidacies();
-        start.End();
+        finally
+        {
+            await EndStartAsync().ConfigureAwait(false);
+        }
     }
 
     /// <summary>
@@ -173,6 +187,12 @@ internal sealed class FailoverHostedService(
         Task closed;
         lock (_gate)
         {
+            _isCloseRequested = true;
+            if (_starting is not null)
+            {
+                return;
+            }
+
             if (Interlocked.Exchange(ref _runtime, null) is { } runtime)
             {
                 // If a leader service is still running, keep listening until the process exits: a refused connection confirms a crash.
@@ -196,10 +216,26 @@ internal sealed class FailoverHostedService(
     /// <inheritdoc cref="DisposeAsync"/>
     public void Dispose() => Task.Run(async () => await DisposeAsync().ConfigureAwait(false)).GetAwaiter().GetResult();
 
+    private Task EndStartAsync()
+    {
+        lock (_gate)
+        {
+            _starting = null;
+            return _isCloseRequested ? StoppedAsync(CancellationToken.None) : Task.CompletedTask;
+        }
+    }
+
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        if (_runtime is not { } runtime)
+        MemberRuntime? runtime;
+        lock (_gate)
         {
+            runtime = _runtime ?? _starting;
+        }
+
+        if (runtime is null)
+        {
+            _isReleased = true;
             await elections.CompleteAsync(cancellationToken).ConfigureAwait(false);
             return;
         }

@@ -117,12 +117,15 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private NonVoterLog? Followed => _voter?.Log.Followed ?? _log as NonVoterLog;
 
     /// <summary>Opens the data directory and the port, and joins the cluster, without waiting for other members.</summary>
-    public async Task StartAsync(CancellationToken cancellationToken)
+    /// <param name="prepare">Runs before the first event. If it throws, the start fails like any other.</param>
+    /// <param name="cancellationToken">Cancels the start.</param>
+    public async Task StartAsync(Action prepare, CancellationToken cancellationToken)
     {
         // Start the loop first, because the log replays its entries into the inbox.
         Driver.Start(_log, _addresses.ProbeAsync);
         try
         {
+            prepare();
             if (_voter is not null)
             {
                 await PreviousProcess.WaitForDirectoryAsync(

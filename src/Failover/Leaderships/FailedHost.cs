@@ -1,3 +1,4 @@
+using Failover.Leases;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Leaderships;
@@ -6,7 +7,8 @@ namespace Failover.Leaderships;
 /// Stops a failed host in a way that makes its supervisor restart it. systemd, Docker and Kubernetes check the exit code. Windows instead
 /// treats a service as failed if its process exits without reporting that the service stopped.
 /// </summary>
-internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? platform = null, IHostApplicationLifetime? lifetime = null)
+internal sealed class FailedHost(
+    IProcessTerminator terminator, LeaseWatchdog watchdog, IHostLifetime? platform = null, IHostApplicationLifetime? lifetime = null)
 {
     private const int ExitCode = 1;
 
@@ -34,7 +36,7 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
         }
     }
 
-    /// <summary>Stops the host gracefully. The reason is logged if the process is a Windows service.</summary>
+    /// <summary>Requests a graceful stop of the host, without waiting. The reason is logged if the process is a Windows service.</summary>
     public void Stop(string reason)
     {
         if (lifetime is null)
@@ -56,12 +58,18 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
                 FlushTimeout));
         }
 
+        // The callbacks of ApplicationStopping are application code, and may wait for the caller.
+        watchdog.PostCancellation(() => StopApplication(lifetime));
+    }
+
+    private static void StopApplication(IHostApplicationLifetime lifetime)
+    {
         try
         {
             lifetime.StopApplication();
         }
 #pragma warning disable CA1031 // The host logs a callback's exception after all callbacks have run, and its logger may throw anything.
-        catch (Exception) when (IsStopping)
+        catch (Exception)
 #pragma warning restore CA1031
         {
         }

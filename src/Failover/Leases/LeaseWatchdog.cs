@@ -105,6 +105,9 @@ internal sealed class LeaseWatchdog : IDisposable
         _wake.Set();
     }
 
+    /// <summary>Runs a call that cancels a token, and does not throw, on the threads of <see cref="Cancel"/>.</summary>
+    public void PostCancellation(Action cancel) => _canceller.Post(cancel);
+
     /// <summary>Cancels a token on a dedicated thread, because its callbacks are application code. Returns immediately.</summary>
     public void Cancel(CancellationTokenSource source) => _canceller.Post(() =>
     {

@@ -1,4 +1,5 @@
 using Failover.Leaderships;
+using Failover.Leases;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Leaderships;
@@ -10,30 +11,32 @@ public sealed class FailedHostTests : IDisposable
     private readonly int _exitCode = Environment.ExitCode;
     private readonly Lifetime _lifetime = new();
     private readonly RecordingTerminator _terminator = new(new ManualTime());
+    private readonly LeaseWatchdog _watchdog = new(new ManualTime());
 
     public void Dispose()
     {
         Environment.ExitCode = _exitCode;
         _lifetime.Dispose();
+        _watchdog.Dispose();
     }
 
     [Theory]
     [InlineData(0, 1)]
     [InlineData(3, 3)]
-    public void The_exit_code_reports_the_failure_unless_the_application_set_one(int chosen, int expected)
+    public async Task The_exit_code_reports_the_failure_unless_the_application_set_one(int chosen, int expected)
     {
         Environment.ExitCode = chosen;
 
-        new FailedHost(_terminator, new ConsoleLifetime(), _lifetime).Stop("The disk is gone.");
+        new FailedHost(_terminator, _watchdog, new ConsoleLifetime(), _lifetime).Stop("The disk is gone.");
         _lifetime.End();
 
         Assert.Equal(expected, Environment.ExitCode);
-        Assert.True(_lifetime.IsStopping);
+        await Eventually.TrueAsync(() => _lifetime.IsStopping);
         Assert.False(_terminator.Terminated.IsCompleted);
     }
 
     [Fact]
-    public void A_stop_callback_and_a_logger_that_both_throw_do_not_reach_the_failing_member()
+    public async Task A_stop_callback_and_a_logger_that_both_throw_do_not_reach_the_failing_member()
     {
         using var logs = new LogRecorder();
         logs.Logged += _ => throw new IOException("the event log is full");
@@ -41,8 +44,9 @@ public sealed class FailedHostTests : IDisposable
             logs.CreateLogger<Microsoft.Extensions.Hosting.Internal.ApplicationLifetime>());
         lifetime.ApplicationStopping.Register(() => throw new InvalidOperationException("broken"));
 
-        new FailedHost(_terminator, new ConsoleLifetime(), lifetime).Stop("The disk is gone.");
+        new FailedHost(_terminator, _watchdog, new ConsoleLifetime(), lifetime).Stop("The disk is gone.");
 
+        await Eventually.TrueAsync(() => logs.Entries.Count > 0);
         Assert.True(lifetime.ApplicationStopping.IsCancellationRequested);
         Assert.Single(logs.Entries);
     }
@@ -52,7 +56,7 @@ public sealed class FailedHostTests : IDisposable
     {
         Environment.ExitCode = 0;
 
-        new FailedHost(_terminator).Stop("The temporary directory is full.");
+        new FailedHost(_terminator, _watchdog).Stop("The temporary directory is full.");
 
         Assert.Equal(0, Environment.ExitCode);
     }
@@ -60,7 +64,7 @@ public sealed class FailedHostTests : IDisposable
     [Fact]
     public async Task A_Windows_service_exits_after_everything_has_stopped_and_before_Windows_is_notified()
     {
-        new FailedHost(_terminator, new ServiceOfTheApplication(), _lifetime).Stop("The disk is gone.");
+        new FailedHost(_terminator, _watchdog, new ServiceOfTheApplication(), _lifetime).Stop("The disk is gone.");
         Assert.False(_terminator.Terminated.IsCompleted);
 
         _lifetime.End();
