@@ -55,6 +55,15 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             }
         }
 
+        var stuckServices = new List<StuckService>();
+        foreach (var stuck in status.StuckServices)
+        {
+            if (await access.SeesAsync(stuck.Election))
+            {
+                stuckServices.Add(stuck);
+            }
+        }
+
         // Recomputed, because a member's own list is truncated and may contain only hidden elections.
         var led = elections.ToLookup(election => election.Leader?.Member, election => election.Name);
         return status with
@@ -63,6 +72,7 @@ internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess
             PartitionSets = PartitionSetStatus.Summarize(elections),
             RejectedRegistrations = rejections,
             KeySourceProblems = keySources,
+            StuckServices = stuckServices,
             Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MaxLeadsListed)] })],
         };
     }

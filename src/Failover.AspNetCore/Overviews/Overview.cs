@@ -32,7 +32,7 @@ internal sealed record Overview
     [Description("A message if the responding member's certificate expires soon or has expired, and otherwise null.")]
     public required string? CertificateWarning { get; init; }
 
-    [Description("Describes the first elections, partition sets and groups whose work keeps failing.")]
+    [Description("Describes stuck leader services, and the first elections, partition sets and groups whose work keeps failing.")]
     public required IReadOnlyList<string> FailureWarnings { get; init; }
 
     [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]
@@ -88,7 +88,7 @@ internal sealed record Overview
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
             CertificateWarning = CertificateText.Warning(status, now),
-            FailureWarnings = [.. FailingWorkText.Warnings(status)],
+            FailureWarnings = [.. StuckServiceText.Warnings(status), .. FailingWorkText.Warnings(status)],
             RegistrationWarnings = [.. Shared.RegistrationWarnings.Of(status)],
             ApprovalNotices = [.. ApprovalText.Notices(status)],
             PendingPlanCount = status.PendingPlans.Count,

@@ -6,8 +6,8 @@ internal sealed class StatusCommand : CliCommand
     {
         Description =
             $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, its service keeps " +
-            $"failing, a key source fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no queried member " +
-            "is connected to the cluster. With --name, only those elections are checked.",
+            $"failing or stays stuck, a key source fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no " +
+            "queried member is connected to the cluster. With --name, only those elections are checked.",
     };
 
     private readonly Option<bool> _checkVoters = new("--check-voters")
@@ -60,6 +60,18 @@ internal sealed class StatusCommand : CliCommand
     private static bool Names(ElectionSelector names, RejectedRegistration rejection) =>
         names.MatchesName(rejection.Name) || (NameSyntax.GroupOf(rejection.Name) is { } group && names.MatchesName(group));
 
+    private static StuckService? FindStuckLeader(ElectionSelector names, ClusterStatus status)
+    {
+        return status.StuckServices.FirstOrDefault(stuck => stuck is { IsOverdue: true, HoldsLeadership: true } && IsNamed(stuck.Election));
+
+        bool IsNamed(string election)
+        {
+            var sets = status.PartitionSets.ToDictionary(set => set.Name, set => new PartitionSet(set.Name, set.Count));
+            var setOrGroup = NameSyntax.GroupOf(election) ?? PartitionSet.Find(sets, election)?.Set;
+            return names.MatchesName(election) || (setOrGroup is not null && names.MatchesName(setOrGroup));
+        }
+    }
+
     private void Check(Call call, ClusterStatus status, StatusSummary summary)
     {
         if (status.Voters is not { } voters)
@@ -99,6 +111,11 @@ internal sealed class StatusCommand : CliCommand
                 Election = first.Name,
                 Next = [$"See why: failover explain {call.Printer.ArgumentsOf(first.Name)}"],
             };
+        }
+
+        if (call.Get(_check) && FindStuckLeader(names, status) is { } stuck)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, StuckServiceText.Describe([stuck])) { Election = stuck.Election };
         }
 
         // An expired certificate is checked before a voter that is down, because a restart would not help.

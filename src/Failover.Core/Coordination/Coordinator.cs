@@ -237,6 +237,7 @@ internal sealed class Coordinator
                 HasPolicies = hello.HasPolicies,
                 ReadsRejections = hello.ReadsRejections,
                 ReadsKeySourceProblems = hello.ReadsKeySourceProblems,
+                ReadsStuckServices = hello.ReadsStuckServices,
                 MaxFormat = hello.MaxFormat,
                 ClusterAddress = address,
             };
@@ -312,6 +313,7 @@ internal sealed class Coordinator
                 term.Reports.Forget(session.Id);
                 term.Rejections.Forget(session.Id);
                 term.KeySources.Forget(session.Id);
+                term.StuckServices.Forget(session.Id);
                 term.Balancer.Forget(session.Id);
                 term.HandOvers.Forget(session.Id);
                 if (session.IsNonVoter)
@@ -349,6 +351,7 @@ internal sealed class Coordinator
         term.ReadIndex.StartIfNeeded();
         term.Rejections.Publish();
         term.KeySources.Publish();
+        term.StuckServices.Publish();
         term.Names.ReportPairs();
         if (term.InFlight is not null)
         {

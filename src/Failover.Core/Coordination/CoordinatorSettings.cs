@@ -41,7 +41,7 @@ internal sealed record CoordinatorSettings
 
     /// <summary>
     /// How long a group's complete key source must lack a key before its member retires the orphan. It is the delay of this coordinator's
-    /// alerts, which non-voting members are not configured with.
+    /// alerts, which non-voting members are not configured with, so they also use it for <see cref="StuckService.IsOverdue"/>.
     /// </summary>
     public TimeSpan OrphanDelay { get; init; } = TimeSpan.FromSeconds(30);
 

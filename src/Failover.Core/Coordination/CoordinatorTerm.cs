@@ -35,6 +35,7 @@ internal sealed class CoordinatorTerm
 
         // Leaderships, operators and vacancies.
         Releases = new LeadershipReleases(context, Candidates);
+        StuckServices = new StuckServiceReports(context);
         Scan = new ElectionScan(context, Timers, Candidates);
         AddressProbes = new AddressProbes(context);
         Operators = new OperatorRequests(context, Candidates, AddressProbes);
@@ -42,7 +43,7 @@ internal sealed class CoordinatorTerm
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Explainer = new ElectionExplainer(context, index, Timers, Candidates, Releases, Vacancies, Evidence, KeySources);
+        Explainer = new ElectionExplainer(context, index, Timers, Candidates, Releases, Vacancies, Evidence, KeySources, StuckServices);
     }
 
     public TermContext Context { get; }
@@ -81,6 +82,8 @@ internal sealed class CoordinatorTerm
     public PolicySettings Policies { get; }
 
     public LeadershipReleases Releases { get; }
+
+    public StuckServiceReports StuckServices { get; }
 
     public ElectionScan Scan { get; }
 

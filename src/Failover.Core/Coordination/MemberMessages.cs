@@ -132,6 +132,7 @@ internal static class MemberMessages
         term.Starvation.Record(link, renewal.ThreadPool);
         term.ReadIndex.Enqueue(link, renewal);
         term.KeySources.Report(link.Id, renewal.KeySources);
+        term.StuckServices.Report(link.Id, renewal.Stuck);
         link.IsLeaving = renewal.Leaving;
         return term.Reports.ReportFitness(link.Id, renewal.Unfit) || changed;
     }

@@ -70,6 +70,12 @@ public sealed record ClusterStatus
     /// </summary>
     public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init => field = value ?? []; } = [];
 
+    /// <summary>
+    /// The leader services that connected members report as stuck, the most urgent first. At most 5 per member and 500 in total are listed.
+    /// Like <see cref="RejectedRegistrations"/>, the list is empty for a moment after the coordinator changes.
+    /// </summary>
+    public IReadOnlyList<StuckService> StuckServices { get; init => field = value ?? []; } = [];
+
     /// <summary>The drains and balances that await the approval of another operator.</summary>
     public IReadOnlyList<PendingPlan> PendingPlans { get; init => field = value ?? []; } = [];
 

@@ -66,9 +66,14 @@ internal static class CoreCodec
         {
             Complete(message, problems.Items);
         }
-        else if (message is SessionMessage.Renew { KeySources: { } reported })
+        else if (message is SessionMessage.StuckServices stuck)
         {
-            Complete<SessionMessage, KeySourceProblem>(message, [.. reported]);
+            Complete(message, stuck.Items);
+        }
+        else if (message is SessionMessage.Renew renewal)
+        {
+            Complete<SessionMessage, KeySourceProblem>(message, [.. renewal.KeySources ?? []]);
+            Complete<SessionMessage, StuckService>(message, [.. renewal.Stuck ?? []]);
         }
 
         if (message is SessionMessage.Leave leave)

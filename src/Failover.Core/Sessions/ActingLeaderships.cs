@@ -148,6 +148,17 @@ internal sealed class ActingLeaderships(
         }
     }
 
+    /// <summary>Releases a term as a service failure, even if its handover has begun, because a handover can skip approval.</summary>
+    public void Fail(string election, long term, string reason)
+    {
+        var failure = new SessionMessage.Released(election, term, VacancyCause.ServiceFailed, reason, QuarantineMs: 0);
+        RequestRelease(failure);
+        if (Has(election, term) && _acting[election].Release is { Message.Cause: VacancyCause.HandedOver })
+        {
+            _acting[election] = new ActingLeadership(term, new PendingRelease(failure, IsForShutdown: false));
+        }
+    }
+
     /// <summary>Asks the application to release all leaderships, because the member is stopping.</summary>
     public void RequestReleaseOfAll(TimeSpan now)
     {

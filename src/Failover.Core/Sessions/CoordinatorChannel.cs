@@ -37,7 +37,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// </summary>
     public int MaxFormat { get; private set; }
 
-    /// <summary>See <see cref="SessionMessage.Welcome.OrphanDelayMs"/>. Valid while the channel is open.</summary>
+    /// <summary>See <see cref="SessionMessage.Welcome.OrphanDelayMs"/>. From the latest handshake.</summary>
     public TimeSpan? OrphanDelay { get; private set; }
 
     /// <summary>Whether the channel is connected but the handshake has not completed.</summary>

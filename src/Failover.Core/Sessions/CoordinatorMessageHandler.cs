@@ -19,6 +19,9 @@ internal sealed class CoordinatorMessageHandler(
     /// <summary>The same for the problems of key sources.</summary>
     private bool _hasKeySourceProblems;
 
+    /// <summary>The same for stuck services.</summary>
+    private bool _hasStuckServices;
+
     public void Handle(int channelId, SessionMessage message, TimeSpan now)
     {
         switch (message)
@@ -43,6 +46,10 @@ internal sealed class CoordinatorMessageHandler(
             case SessionMessage.KeySourceProblems problems:
                 _hasKeySourceProblems = !problems.Items.IsEmpty;
                 output(new SessionOutput.KeySourceProblemsChanged(problems.Items));
+                break;
+            case SessionMessage.StuckServices stuck:
+                _hasStuckServices = !stuck.Items.IsEmpty;
+                output(new SessionOutput.StuckServicesChanged(stuck.Items));
                 break;
             case SessionMessage.Confirmed confirmed when channel.IsOpen:
                 OnConfirmed(confirmed.Number, now);
@@ -85,6 +92,12 @@ internal sealed class CoordinatorMessageHandler(
         {
             _hasKeySourceProblems = false;
             output(new SessionOutput.KeySourceProblemsChanged([]));
+        }
+
+        if (_hasStuckServices)
+        {
+            _hasStuckServices = false;
+            output(new SessionOutput.StuckServicesChanged([]));
         }
 
         if (welcome.LacksAlertReceiver)

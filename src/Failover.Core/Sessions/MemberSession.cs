@@ -154,6 +154,9 @@ internal sealed class MemberSession
     public void SetKeySourceProblems(string group, IEnumerable<KeySourceProblem> problems) =>
         _renewals.SetKeySourceProblems(group, problems);
 
+    /// <inheritdoc cref="RenewalSender.SetStuckServices" />
+    public void SetStuckServices(IReadOnlyList<StuckRun> runs) => _renewals.SetStuckServices(runs);
+
     /// <summary>Whether the last join or leave of a group's election is complete, or cannot proceed until there is a session.</summary>
     public bool IsSettled(string election)
     {
@@ -175,6 +178,9 @@ internal sealed class MemberSession
     /// <summary>Asks the application to release a leadership, and then the coordinator to promote a successor.</summary>
     public void Resign(string election, long term, VacancyCause cause, string? reason, int quarantineMs) =>
         _leaderships.RequestRelease(new SessionMessage.Released(election, term, cause, reason, quarantineMs));
+
+    /// <inheritdoc cref="ActingLeaderships.Fail" />
+    public void FailTerm(string election, long term, string reason) => _leaderships.Fail(election, term, reason);
 
     /// <summary>Records that the application has stopped acting in the term.</summary>
     public void Released(string election, long term, TimeSpan now)

@@ -74,6 +74,7 @@ internal sealed record MemberSettings
             HasPolicies = true,
             ReadsRejections = true,
             ReadsKeySourceProblems = true,
+            ReadsStuckServices = true,
             MaxFormat = DataFormat.Latest,
             ClusterAddress = ClusterAddress,
         };

@@ -5,6 +5,7 @@ internal sealed class RenewalSender(
     MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, PositionReports positions, SessionShutdown shutdown)
 {
     private KeySourceProblem[] _keySourceProblems = [];
+    private StuckService[] _stuckServices = [];
 
     /// <summary>When the next periodic renewal is due, or null while the channel is not open.</summary>
     public TimeSpan? DueAt { get => channel.IsOpen ? field : null; private set; }
@@ -28,6 +29,10 @@ internal sealed class RenewalSender(
     public void SetKeySourceProblems(string group, IEnumerable<KeySourceProblem> problems) =>
         _keySourceProblems = [.. _keySourceProblems.Where(problem => problem.Group != group), .. problems];
 
+    /// <summary>Replaces this member's stuck services, from the next renewal on.</summary>
+    public void SetStuckServices(IReadOnlyList<StuckRun> runs) =>
+        _stuckServices = StuckServiceReport.Of(runs, alertDelay: channel.OrphanDelay);
+
     public void Renew(TimeSpan now)
     {
         if (channel.IsOpen)
@@ -38,6 +43,7 @@ internal sealed class RenewalSender(
             channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent)
             {
                 KeySources = _keySourceProblems.Length > 0 ? _keySourceProblems : null,
+                Stuck = _stuckServices.Length > 0 ? _stuckServices : null,
             });
         }
     }

@@ -20,6 +20,7 @@ namespace Failover.Sessions;
 [JsonDerivedType(typeof(RegistrationRejected), "enrolment-rejected")]
 [JsonDerivedType(typeof(Rejections), "rejections")]
 [JsonDerivedType(typeof(KeySourceProblems), "key-source-problems")]
+[JsonDerivedType(typeof(StuckServices), "stuck-services")]
 [JsonDerivedType(typeof(Confirmed), "confirmed")]
 [JsonDerivedType(typeof(Release), "release")]
 [JsonDerivedType(typeof(CommandResponse), "answer")]
@@ -63,6 +64,9 @@ internal abstract record SessionMessage
 
         /// <summary>Whether the member supports <see cref="KeySourceProblems"/>. An earlier release would close the channel.</summary>
         public bool ReadsKeySourceProblems { get; init; }
+
+        /// <summary>Whether the member supports <see cref="StuckServices"/>. An earlier release would close the channel.</summary>
+        public bool ReadsStuckServices { get; init; }
     }
 
     /// <summary>From a member, after the handshake and whenever it joins more: elections for which it is a candidate.</summary>
@@ -90,6 +94,10 @@ internal abstract record SessionMessage
         /// <summary>The current problems of the member's key sources, or null if there are none. An earlier release ignores them.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<KeySourceProblem>? KeySources { get; init; }
+
+        /// <summary>The member's most urgent stuck services, or null if there are none. An earlier release ignores them.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<StuckService>? Stuck { get; init; }
 
         /// <summary>Added by the driver. Null from an earlier release, which also ignores it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -160,6 +168,9 @@ internal abstract record SessionMessage
 
     /// <summary>From the coordinator: a summary of the problems of all members' key sources. It is empty when a channel opens.</summary>
     public sealed record KeySourceProblems(ImmutableArray<KeySourceProblem> Items) : SessionMessage;
+
+    /// <summary>From the coordinator: a summary of all members' stuck services. It is empty when a channel opens.</summary>
+    public sealed record StuckServices(ImmutableArray<StuckService> Items) : SessionMessage;
 
     /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;

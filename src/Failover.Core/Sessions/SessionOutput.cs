@@ -60,6 +60,9 @@ internal abstract record SessionOutput
     /// <summary>The summary of the problems of all members' key sources has changed.</summary>
     public sealed record KeySourceProblemsChanged(IReadOnlyList<KeySourceProblem> Items) : SessionOutput;
 
+    /// <summary>The summary of all members' stuck services has changed.</summary>
+    public sealed record StuckServicesChanged(IReadOnlyList<StuckService> Items) : SessionOutput;
+
     /// <summary>The session has ended permanently, and this member holds no leadership.</summary>
     public sealed record Stopped : SessionOutput;
 }

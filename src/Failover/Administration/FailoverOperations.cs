@@ -42,7 +42,8 @@ internal sealed class FailoverOperations(
         {
             var state = feed.State;
             var pending = new LazyList<PendingPlan>(() => PendingPlans.Find(state, timeProvider.GetUtcNow()));
-            return StatusOf(state).WithMissingLinks(feed.FindMissingLinks()) with { PendingPlans = pending };
+            var status = StatusOf(state).WithMissingLinks(feed.FindMissingLinks());
+            return status with { PendingPlans = pending, StuckServices = feed.StuckServices };
         }
     }
 

@@ -100,6 +100,10 @@ internal sealed class SessionRole(
                 context.Feed.KeySourceProblems = problems.Items;
                 context.Feed.Signal();
                 break;
+            case SessionOutput.StuckServicesChanged stuck:
+                context.Feed.StuckServices = stuck.Items;
+                context.Feed.Signal();
+                break;
             case SessionOutput.Stopped:
                 // Posted, because the entry that is being applied may contain a command's result.
                 context.Inbox.Post(_ => context.Calls.EndCommands());

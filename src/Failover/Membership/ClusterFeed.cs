@@ -48,6 +48,13 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     } = [];
 
+    /// <inheritdoc cref="ClusterStatus.StuckServices"/>
+    public IReadOnlyList<StuckService> StuckServices
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = [];
+
     /// <inheritdoc cref="VoterLinks.FindMissing"/>
     public Func<IReadOnlyDictionary<string, IReadOnlyList<string>>> FindMissingLinks
     {

@@ -74,7 +74,13 @@ internal sealed record StatusSummary
         return new StatusSummary
         {
             Totals = ElectionTotals.Of(status.Elections, isOutage: false),
-            Warnings = [.. FailingWorkText.Warnings(status), .. RegistrationWarnings.Of(status), .. ApprovalText.Notices(status)],
+            Warnings =
+            [
+                .. StuckServiceText.Warnings(status),
+                .. FailingWorkText.Warnings(status),
+                .. RegistrationWarnings.Of(status),
+                .. ApprovalText.Notices(status),
+            ],
             Leaderships = status.Elections.Select(one => one.Leader?.Member).OfType<string>().CountBy(name => name).ToDictionary(),
             Candidates = [.. status.Elections.SelectMany(one => one.Candidates).Select(candidate => candidate.Member).Distinct()],
             Selected = selected?.Count,

@@ -40,6 +40,12 @@ internal sealed class Link(int channel, SessionState session)
     /// <summary>The summary of the key sources' problems that the member has.</summary>
     public ImmutableArray<KeySourceProblem> SentKeySourceProblems { get; set; } = [];
 
+    /// <summary>See <see cref="SessionMessage.Hello.ReadsStuckServices"/>.</summary>
+    public bool ReadsStuckServices { get; init; }
+
+    /// <summary>The summary of stuck services that the member has.</summary>
+    public ImmutableArray<StuckService> SentStuckServices { get; set; } = [];
+
     /// <summary>The latest <see cref="DataFormat"/> that the member supports.</summary>
     public int MaxFormat { get => Math.Max(field, DataFormat.WithVoterSet); init; }
 

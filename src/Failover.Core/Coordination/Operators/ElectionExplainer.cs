@@ -17,7 +17,8 @@ internal sealed class ElectionExplainer(
     LeadershipReleases releases,
     VacancyFilling vacancies,
     VacancyEvidence evidence,
-    KeySourceReports keySources)
+    KeySourceReports keySources,
+    StuckServiceReports stuckServices)
 {
     /// <summary>
     /// Handles a query. A member may apply an entry before the coordinator does, so the query waits for that entry to avoid a stale
@@ -110,6 +111,11 @@ internal sealed class ElectionExplainer(
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
     {
+        foreach (var text in StuckServiceText.Explain(stuckServices.Summary, election.Name, election.Leader?.Member))
+        {
+            yield return text;
+        }
+
         var group = NameSyntax.GroupOf(election.Name);
         foreach (var problems in KeySourceText.Combine(keySources.Summary.Where(problem => problem.Group == group)))
         {

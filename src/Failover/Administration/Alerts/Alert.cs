@@ -25,6 +25,8 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string KeyListResolved = "key-list-resolved";
     public const string ServiceFailing = "service-failing";
     public const string ServiceResolved = "service-resolved";
+    public const string ServiceStuck = "service-stuck";
+    public const string ServiceStuckResolved = "service-stuck-resolved";
     public const string CertificateExpiring = "certificate-expiring";
     public const string CertificateRenewed = "certificate-renewed";
     public const string AuditFileStopped = "audit-file-stopped";

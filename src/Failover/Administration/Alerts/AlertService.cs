@@ -37,6 +37,7 @@ internal sealed class AlertService(
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);
         var services = new ServiceAlertWatch();
+        var stuckServices = new StuckServiceAlertWatch();
         var certificate = new CertificateAlertWatch();
         var auditFile = new AuditFileAlertWatch();
         var began = time.GetTimestamp();
@@ -50,6 +51,7 @@ internal sealed class AlertService(
             var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
             foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
                 .Concat(services.Evaluate(status, state, now, feed.Clock.Now))
+                .Concat(stuckServices.Evaluate(status, now))
                 .Concat(voters.Evaluate(status, state, now))
                 .Concat(certificate.Evaluate(status, time.GetUtcNow()))
                 .Concat(auditFile.Evaluate(status, auditSpace.Shortage))

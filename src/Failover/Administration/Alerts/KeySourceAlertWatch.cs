@@ -15,7 +15,7 @@ internal sealed class KeySourceAlertWatch(TimeSpan delay)
         var current = KeySourceText.Combine(status.KeySourceProblems)
             .Select(alike => CreateAlert(status, alike))
             .ToDictionary(alert => $"{alert.Event} {alert.Election}");
-        return _problems.Evaluate(status, current, alert => DescribeEnd(alert, state), now);
+        return _problems.Evaluate(status, current, (_, alert) => DescribeEnd(alert, state), now);
     }
 
     /// <summary>The start of the oldest problem makes the id the same on all members, and different when the problem returns.</summary>

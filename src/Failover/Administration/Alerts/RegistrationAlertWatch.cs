@@ -18,7 +18,7 @@ internal sealed class RegistrationAlertWatch(TimeSpan delay)
     {
         var current = status.RejectedRegistrations.GroupBy(rejection => rejection.Reason)
             .ToDictionary(alike => alike.Key, alike => CreateAlert(status, state, [.. alike]));
-        return _problems.Evaluate(status, current, DescribeEnd, now);
+        return _problems.Evaluate(status, current, (_, alert) => DescribeEnd(alert), now);
     }
 
     /// <summary>The session and the history make the id the same on all members, and different when the mistake is made again.</summary>

@@ -16,10 +16,10 @@ internal sealed class ReportedProblemWatch(TimeSpan delay)
     /// <summary>Returns the alerts to send at this monotonic time.</summary>
     /// <param name="status">This member's status.</param>
     /// <param name="current">The alert for each current problem, by a key that stays the same. A problem keeps its first id.</param>
-    /// <param name="describeEnd">Gives an alert the event and the text of its resolution.</param>
+    /// <param name="describeEnd">Receives a problem's key and alert, and gives the alert the event and text of its resolution.</param>
     /// <param name="now">The monotonic time.</param>
     public IReadOnlyList<Alert> Evaluate(
-        ClusterStatus status, IReadOnlyDictionary<string, Alert> current, Func<Alert, Alert> describeEnd, TimeSpan now)
+        ClusterStatus status, IReadOnlyDictionary<string, Alert> current, Func<string, Alert, Alert> describeEnd, TimeSpan now)
     {
         if (!status.HasSession)
         {
@@ -54,7 +54,7 @@ internal sealed class ReportedProblemWatch(TimeSpan delay)
     }
 
     private List<Alert> Resolve(
-        IReadOnlyDictionary<string, Alert> current, Func<Alert, Alert> describeEnd, bool isCoordinator, TimeSpan now)
+        IReadOnlyDictionary<string, Alert> current, Func<string, Alert, Alert> describeEnd, bool isCoordinator, TimeSpan now)
     {
         List<Alert> resolutions = [];
         foreach (var (key, problem) in _problems.Where(known => !current.ContainsKey(known.Key)).ToArray())
@@ -69,7 +69,7 @@ internal sealed class ReportedProblemWatch(TimeSpan delay)
                 _problems.Remove(key);
                 if (problem.IsSent || isCoordinator)
                 {
-                    resolutions.Add(describeEnd(alert) with { Id = $"{alert.Id}-over", Ends = [alert.Id] });
+                    resolutions.Add(describeEnd(key, alert) with { Id = $"{alert.Id}-over", Ends = [alert.Id] });
                 }
             }
         }
