@@ -13,6 +13,9 @@ public abstract class LeaderService
 {
     /// <summary>Does the leader's work until <paramref name="lost"/> is cancelled.</summary>
     /// <param name="leadership">The leadership. Send its <see cref="Leadership.Term"/> with every write.</param>
-    /// <param name="lost">Cancelled when the work must stop.</param>
+    /// <param name="lost">
+    /// Cancelled when the work must stop. It is <see cref="Leadership.Token"/> unless the election has several services. Each then has its
+    /// own token, so that one's cancellation callbacks cannot delay the others.
+    /// </param>
     protected internal abstract Task ExecuteAsync(Leadership leadership, CancellationToken lost);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Failover.Leaderships;
 using Failover.Operations;
 using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
@@ -93,6 +94,7 @@ public sealed class TestCluster : IAsyncDisposable
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Services.AddSingleton(Network.For(name));
+        builder.Services.AddSingleton<IProcessTerminator, LoggingTerminator>();
         _configure(builder.Services.AddFailover(options =>
         {
             options.Member = name;

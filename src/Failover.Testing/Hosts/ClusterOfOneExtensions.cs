@@ -1,3 +1,4 @@
+using Failover.Leaderships;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Testing;
@@ -22,6 +23,7 @@ public static class ClusterOfOneExtensions
     {
         ArgumentNullException.ThrowIfNull(services);
         services.AddSingleton<TemporaryDirectory>();
+        services.AddSingleton<IProcessTerminator, LoggingTerminator>();
         services.AddOptions<FailoverOptions>()
             .PostConfigure<TemporaryDirectory>((options, directory) => options.MakeStandalone(directory.Path));
         return services;

@@ -147,9 +147,9 @@ internal sealed record ClusterSettings
     public TimeSpan ShutdownHandOverTimeout { get; }
 
     /// <summary>
-    /// How long to wait for a previous process of this member to stop, because an upgrade may start the new one first. Default: zero.
+    /// The longest time that a process of this member takes to stop. A new one waits that long for its predecessor. Default: zero.
     /// </summary>
-    public TimeSpan PreviousProcessTimeout { get; init; }
+    public TimeSpan MaxStopTime { get; init; }
 
     public TimeSpan UnhealthyGracePeriod { get; }
 

@@ -53,7 +53,7 @@ public sealed class ElectionOptions
     public TimeSpan MaxRestartDelay { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// What happens when a leader service does not stop after leadership is lost. Default: <see cref="StuckServiceAction.Report"/>.
+    /// What happens when a leader service does not stop. Default: <see cref="StuckServiceAction.Report"/>.
     /// </summary>
     public StuckServiceAction StuckServiceAction { get; set; }
 

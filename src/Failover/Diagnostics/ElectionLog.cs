@@ -93,7 +93,8 @@ internal static partial class ElectionLog
 
     [LoggerMessage(1401, LogLevel.Critical,
         "Failover is stopping, but leader services of {Elections} are still running after {Seconds:0.0} s: {Services}. Make ExecuteAsync " +
-        "observe its cancellation token. The leaderships are not released; another member is promoted after this process exits. If " +
+        "observe its cancellation token. The leaderships are not released, but end when this process exits or its lease expires. If " +
+        "the process takes longer than a lease to exit, a successor starts while these services are still running. If " +
         "the services need longer, raise ShutdownHandOverTimeout, which is capped at four fifths of the {HostSeconds:0.0} s that the " +
         "host allows for all its services to stop (HostOptions.ShutdownTimeout).")]
     public static partial void StopTimedOut(this ILogger logger, string elections, double seconds, string services, double hostSeconds);

@@ -41,6 +41,9 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     /// <inheritdoc />
     public bool HasStarted => _port is not null;
 
+    /// <inheritdoc />
+    public bool IsHealthy { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); } = true;
+
     private MemberSession Session => context.Session;
 
     private IClusterPort Port => _port ?? throw NotStarted();
@@ -63,8 +66,11 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     public void Reset() => _port = null;
 
     /// <inheritdoc />
-    public void ReportHealth(bool isHealthy, string? reason) =>
+    public void ReportHealth(bool isHealthy, string? reason)
+    {
+        IsHealthy = isHealthy;
         Report("", now => Session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
+    }
 
     /// <inheritdoc />
     public void ReportReleased(string election, long term) => Post(now => Session.Released(election, term, now));
@@ -89,8 +95,14 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     public void ReportFatalFailure(string election, long term, string reason) => Post(_ => _fatalFailures.Add(
         new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0)));
 
-    /// <summary>Starts the session's shutdown, which hands over every leadership whose service has not failed.</summary>
-    public void StopSession(TimeSpan now)
+    /// <inheritdoc />
+    public void ReportStuckServices(IReadOnlyList<StuckRun> runs) => context.Inbox.Post(_ => Session.SetStuckServices(runs));
+
+    /// <inheritdoc />
+    public void FailTerm(string election, long term, string reason) => Post(_ => Session.FailTerm(election, term, reason));
+
+    /// <inheritdoc />
+    public void BeginShutdown() => context.Inbox.Post(now =>
     {
         foreach (var failure in _fatalFailures)
         {
@@ -98,7 +110,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
         }
 
         Session.Stop(now);
-    }
+    });
 
     /// <inheritdoc />
     public async Task<ElectionSnapshot> HandOverAsync(string election, string? target, CancellationToken cancellationToken)

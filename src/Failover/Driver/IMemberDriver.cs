@@ -1,4 +1,5 @@
 using Failover.Operations;
+using Failover.Sessions;
 
 namespace Failover.Driver;
 
@@ -7,6 +8,9 @@ internal interface IMemberDriver
 {
     /// <summary>Whether this member has started. Until then, health and positions are recorded, and all other calls throw.</summary>
     bool HasStarted { get; }
+
+    /// <summary>The result of the latest <see cref="ReportHealth"/>, or true before the first.</summary>
+    bool IsHealthy { get; }
 
     /// <summary>Reports the result of this member's health checks. Idempotent.</summary>
     void ReportHealth(bool isHealthy, string? reason);
@@ -25,6 +29,15 @@ internal interface IMemberDriver
     /// <see cref="VacancyCause.ServiceFailed"/>, and without a quarantine, so that the restarted process can lead at once.
     /// </summary>
     void ReportFatalFailure(string election, long term, string reason);
+
+    /// <summary>Replaces the stuck services that this member reports.</summary>
+    void ReportStuckServices(IReadOnlyList<StuckRun> runs);
+
+    /// <inheritdoc cref="ActingLeaderships.Fail"/>
+    void FailTerm(string election, long term, string reason);
+
+    /// <summary>Releases every leadership and opens no further session, without waiting for the host to stop this member.</summary>
+    void BeginShutdown();
 
     /// <summary>Reports this member's position, which ranks it as a successor; see <see cref="ILeaderElection.ReportPosition"/>.</summary>
     void ReportPosition(string election, long position);

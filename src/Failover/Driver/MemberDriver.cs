@@ -136,7 +136,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         }
 
         _context.IsStopping = true;
-        _context.Inbox.Post(_context.Calls.StopSession);
+        _context.Calls.BeginShutdown();
     }
 
     /// <summary>Ends the session with the coordinator once everything is released. Waits at most one lease.</summary>

@@ -29,9 +29,9 @@ internal static class PreviousProcess
             return;
         }
 
-        logger.WaitsForEarlierProcess($"data directory {path}", $"process {holder}", settings.PreviousProcessTimeout.TotalSeconds);
+        logger.WaitsForEarlierProcess($"data directory {path}", $"process {holder}", settings.MaxStopTime.TotalSeconds);
         var started = timeProvider.GetTimestamp();
-        while (timeProvider.GetElapsedTime(started) < settings.PreviousProcessTimeout && DirectoryLock.FindHolder(path) is not null)
+        while (timeProvider.GetElapsedTime(started) < settings.MaxStopTime && DirectoryLock.FindHolder(path) is not null)
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken).ConfigureAwait(false);
         }

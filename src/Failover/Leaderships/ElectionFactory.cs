@@ -18,7 +18,7 @@ internal sealed class ElectionFactory(
     LeaseWatchdog watchdog,
     FailoverMetrics metrics,
     RepeatedExceptions repeats,
-    IProcessTerminator terminator,
+    ServiceSupervisor supervisor,
     FailedHost host,
     ClusterFeed feed,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
@@ -48,9 +48,8 @@ internal sealed class ElectionFactory(
         var partition = PartitionSet.Find(settings.PartitionSets, election);
         foreach (var use in registrations.LeaderServices.Of(key?.Group ?? partition?.Set ?? election))
         {
-            var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
             yield return new LeaderServiceRunner(
-                use, options, scopes, driver, guard, repeats, host, feed, metrics, timeProvider, _serviceLogger)
+                use, options, scopes, driver, supervisor, repeats, host, feed, metrics, timeProvider, _serviceLogger)
             {
                 Partition = partition,
             };

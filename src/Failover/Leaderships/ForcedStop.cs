@@ -8,8 +8,8 @@ namespace Failover.Leaderships;
 
 /// <summary>Calls the stop methods of hosted services, and cancels their token once a graceful stop takes too long.</summary>
 /// <remarks>
-/// The token is never cancelled while the leadership is held. In a handover, the service could then return before its work has ended, and
-/// that work would overlap the successor's.
+/// While the leadership is held, the token is cancelled only if the service has failed. In a handover, it could otherwise return before
+/// its work has ended, and that work would overlap the successor's.
 /// </remarks>
 internal sealed class ForcedStop(
     LeaseWatchdog watchdog, [FromKeyedServices(FailoverClock.Key)] TimeProvider time, GuardedLoggerFactory loggers)
@@ -25,7 +25,7 @@ internal sealed class ForcedStop(
     /// <summary>Calls a stop method, and waits for it even after its token has been cancelled.</summary>
     public async Task CallAsync(Func<CancellationToken, Task> stop, ServiceRun run)
     {
-        if (run.StuckServiceAction == StuckServiceAction.TerminateProcess)
+        if (run.Options.StuckServiceAction == StuckServiceAction.TerminateProcess)
         {
             // A service that gave up would count as stopped, so the process would survive with its work still running.
             await stop(CancellationToken.None).ConfigureAwait(false);
@@ -33,7 +33,7 @@ internal sealed class ForcedStop(
         }
 
         // Not disposed, because the watchdog may be about to cancel it.
-        var forced = new CancellationTokenSource();
+        var forced = CancellationTokenSource.CreateLinkedTokenSource(run.FailedStopTimeout.Token);
         var returned = new TaskCompletionSource();
 
         // Started before the call, which may block until its token is cancelled.

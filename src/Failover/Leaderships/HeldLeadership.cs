@@ -19,6 +19,8 @@ internal sealed class HeldLeadership : Leadership
     private volatile bool _isStopRequested;
     private volatile bool _isEnded;
     private long _expiresAtWhenEnded;
+    private int _failedServices;
+    private CancellationTokenSource[] _serviceStops = [];
 
     private readonly CancellationTokenSource _stop = new();
 
@@ -77,6 +79,9 @@ internal sealed class HeldLeadership : Leadership
     /// <summary>Whether the leadership ended without a request to release it.</summary>
     public bool IsLost { get; private set; }
 
+    /// <summary>Whether a service of this term has failed, and has not been restarted.</summary>
+    public bool HasFailedService => Volatile.Read(ref _failedServices) > 0;
+
     /// <summary>Completes when every leader service that ran in this leadership has ended.</summary>
     public Task ServicesEnded { get; set; } = Task.CompletedTask;
 
@@ -85,6 +90,9 @@ internal sealed class HeldLeadership : Leadership
     /// local lease expiry and the coordinator's deadline, which gives services the first half to stop on their own.
     /// </summary>
     public long TerminateAt => (_isEnded ? _expiresAtWhenEnded : _lease.ExpiresAt) + _terminationGrace;
+
+    /// <summary>Like <see cref="TerminateAt"/>, for a term that is never released, and therefore lasts as long as the session.</summary>
+    public long TerminateWithSessionAt => _lease.ExpiresAt + _terminationGrace;
 
     /// <summary>
     /// How long a process that terminates at <see cref="TerminateAt"/> may spend logging the reason: half of the remaining safety margin.
@@ -103,7 +111,28 @@ internal sealed class HeldLeadership : Leadership
         _lease.OnEnded(onLeaseEnded);
     }
 
-    /// <summary>Cancels the token without ending the leadership. Not thread-safe.</summary>
+    /// <summary>Thread-safe, like <see cref="OnServiceRestarted"/>.</summary>
+    public void OnServiceFailed() => Interlocked.Increment(ref _failedServices);
+
+    public void OnServiceRestarted() => Interlocked.Decrement(ref _failedServices);
+
+    /// <summary>
+    /// Creates a token for one of several services. It is not linked to <see cref="Token"/>, because the callbacks of linked tokens run in
+    /// sequence, and one that blocks would keep the other services working. Not thread-safe.
+    /// </summary>
+    public CancellationToken CreateServiceToken()
+    {
+        if (_isStopRequested)
+        {
+            return new CancellationToken(canceled: true);
+        }
+
+        var source = new CancellationTokenSource();
+        _serviceStops = [.. _serviceStops, source];
+        return source.Token;
+    }
+
+    /// <summary>Cancels the tokens without ending the leadership. Not thread-safe.</summary>
     /// <returns>False if a stop was already requested.</returns>
     public bool RequestStop()
     {
@@ -114,6 +143,11 @@ internal sealed class HeldLeadership : Leadership
 
         _isStopRequested = true;
         _watchdog.Cancel(_stop);
+        foreach (var source in _serviceStops)
+        {
+            _watchdog.Cancel(source);
+        }
+
         _stopRequested.TrySetResult();
         return true;
     }

@@ -1,41 +1,35 @@
-using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Leaderships;
 
 /// <summary>Runs a hosted service while this process is the leader, calling its lifecycle methods as a host would.</summary>
-internal sealed class HostedLeaderService<TService>(TService service, ForcedStop forcedStop, FailedHost host) : LeaderService
+internal sealed class HostedLeaderService<TService>(TService service, ForcedStop forcedStop) : LeaderService
     where TService : class, IHostedService
 {
     private readonly IHostedLifecycleService? _lifecycle = service as IHostedLifecycleService;
 
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
-        List<Exception> failures = [];
+        var run = ServiceRun.Current!;
         await TryAsync(() => RunAsync(lost)).ConfigureAwait(false);
+        if (service is BackgroundService { ExecuteTask: { } work })
+        {
+            // BackgroundService.StopAsync discards an exception that its work throws while it stops.
+            run.BackgroundWork = TryAsync(() => work);
+        }
 
         // Stop it even if it failed to start. Unlike after a failed host start, the process keeps running, and so would partly started
         // work.
         await TryStopAsync(forced => _lifecycle?.StoppingAsync(forced)).ConfigureAwait(false);
         await TryStopAsync(StopAsync).ConfigureAwait(false);
         await TryStopAsync(forced => _lifecycle?.StoppedAsync(forced)).ConfigureAwait(false);
-        if (failures.Count == 0 && service is BackgroundService { ExecuteTask: { IsFaulted: true } work })
+        if (service is BackgroundService { ExecuteTask.IsCompleted: true })
         {
-            // BackgroundService.StopAsync discards an exception that its work throws while it stops.
-            await TryAsync(() => work).ConfigureAwait(false);
-        }
-
-        if (failures is [var only])
-        {
-            ExceptionDispatchInfo.Throw(only);
-        }
-        else if (failures.Count > 1)
-        {
-            throw new AggregateException(failures);
+            await run.BackgroundWork.ConfigureAwait(false);
         }
 
         Task TryStopAsync(Func<CancellationToken, Task?> stop) =>
-            TryAsync(() => forcedStop.CallAsync(forced => stop(forced) ?? Task.CompletedTask, ServiceRun.Current!));
+            TryAsync(() => forcedStop.CallAsync(forced => stop(forced) ?? Task.CompletedTask, run));
 
         // As in a host, each method is called even if an earlier one threw.
         async Task TryAsync(Func<Task> call)
@@ -44,15 +38,11 @@ internal sealed class HostedLeaderService<TService>(TService service, ForcedStop
             {
                 await call().ConfigureAwait(false);
             }
-            catch (OperationCanceledException) when (lost.IsCancellationRequested || host.IsStopping)
-            {
-                // The service stopped as requested.
-            }
-#pragma warning disable CA1031 // Rethrown after the service has been stopped.
+#pragma warning disable CA1031 // The failure action follows once the service has been stopped.
             catch (Exception error)
 #pragma warning restore CA1031
             {
-                failures.Add(error);
+                run.Errors.Record(error);
             }
         }
     }

@@ -239,7 +239,8 @@ internal sealed class LeaderElection(
             Volatile.Write(ref _leadership, leadership);
             try
             {
-                leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner => runner.Run(leadership)));
+                leadership.ServicesEnded = Task.WhenAll(Runners.Select(runner =>
+                    runner.Run(leadership, Runners.Count == 1 ? leadership.Token : leadership.CreateServiceToken())));
                 Notify(LeadershipEvent.Elected(leadership));
                 var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 Interlocked.Exchange(ref _began, next).TrySetResult();

@@ -24,10 +24,11 @@ internal static partial class LeaderServiceLog
     public static partial void ServiceRestarting(this ILogger logger, string election, string service, double seconds);
 
     [LoggerMessage(1205, LogLevel.Critical,
-        "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after its cancellation in term {Term}. A handover " +
-        "waits for it, but if the leadership was lost, it may now be running concurrently with the new leader's service. Make " +
-        "ExecuteAsync, or a hosted service's StopAsync, observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
-    public static partial void ServiceStuck(this ILogger logger, string election, string service, double seconds, long term);
+        "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after its cancellation or failure in term {Term}. " +
+        "{Consequence} Make ExecuteAsync, or a hosted service's StopAsync, observe its cancellation token, or raise StopTimeout if it " +
+        "needs longer.")]
+    public static partial void ServiceStuck(
+        this ILogger logger, string election, string service, double seconds, long term, string consequence);
 
     [LoggerMessage(1206, LogLevel.Warning,
         "Election {Election}: leader service {Service} of term {Term}, which was reported as stuck, has ended.")]
@@ -58,6 +59,16 @@ internal static partial class LeaderServiceLog
         "that it leaves running can overlap the next term's, even in this process. Make that work observe a cancellation token, or set " +
         "StuckServiceAction to TerminateProcess.")]
     public static partial void ServiceStopForced(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1213, LogLevel.Critical,
+        "Election {Election}: stopping the host, because leader service {Service} is stuck in term {Term}, and this member is unhealthy " +
+        "or a service of that term has failed.")]
+    public static partial void StuckServiceStopsHost(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1214, LogLevel.Warning,
+        "Election {Election}: hosted service {Service} of term {Term} was stopped and disposed of, but its ExecuteAsync is still " +
+        "running, and can overlap the next run. Make ExecuteAsync observe its cancellation token, and StopAsync await base.StopAsync.")]
+    public static partial void BackgroundWorkAbandoned(this ILogger logger, string election, string service, long term);
 
     [LoggerMessage(1450, LogLevel.Warning,
         "{Call}: {Service} injects ILeaderElection without a name, which is not the election that it runs in. For its own election, " +

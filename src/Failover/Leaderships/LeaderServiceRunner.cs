@@ -19,7 +19,7 @@ internal sealed class LeaderServiceRunner(
     ElectionOptions options,
     IServiceScopeFactory scopes,
     IMemberDriver driver,
-    StuckServiceGuard stuckServices,
+    ServiceSupervisor supervisor,
     RepeatedExceptions repeats,
     FailedHost host,
     ClusterFeed feed,
@@ -48,7 +48,7 @@ internal sealed class LeaderServiceRunner(
 
     /// <summary>Starts the service as soon as its previous run has ended. Not thread-safe.</summary>
     /// <returns>A task that completes when the service has ended in this leadership, or will not start in it. Never faults.</returns>
-    public Task Run(HeldLeadership leadership)
+    public Task Run(HeldLeadership leadership, CancellationToken lost)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var previous = Idle;
@@ -56,7 +56,7 @@ internal sealed class LeaderServiceRunner(
         {
             if (await WaitForPreviousRunAsync(previous, leadership).ConfigureAwait(false))
             {
-                await RunUntilDoneAsync(leadership).ConfigureAwait(false);
+                await RunUntilDoneAsync(leadership, lost).ConfigureAwait(false);
             }
 
             done.SetResult();
@@ -87,19 +87,24 @@ internal sealed class LeaderServiceRunner(
         return previous.IsCompleted;
     }
 
-    private async Task RunUntilDoneAsync(HeldLeadership leadership)
+    private async Task RunUntilDoneAsync(HeldLeadership leadership, CancellationToken lost)
     {
         var consecutiveFailures = 0;
         while (leadership.MayBegin)
         {
+            if (consecutiveFailures > 0)
+            {
+                leadership.OnServiceRestarted();
+            }
+
             var started = timeProvider.GetTimestamp();
-            if (await RunOnceAsync(leadership).ConfigureAwait(false) is not { } error)
+            if (await RunOnceAsync(leadership, lost).ConfigureAwait(false) is not { } failure || !leadership.MayBegin)
             {
                 return;
             }
 
             consecutiveFailures = timeProvider.GetElapsedTime(started) > options.MaxRestartDelay ? 1 : consecutiveFailures + 1;
-            if (!await HandleFailureAsync(error, consecutiveFailures, leadership).ConfigureAwait(false))
+            if (!await HandleFailureAsync(failure, consecutiveFailures, leadership).ConfigureAwait(false))
             {
                 return;
             }
@@ -107,32 +112,26 @@ internal sealed class LeaderServiceRunner(
     }
 
     /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
-    private async Task<bool> HandleFailureAsync(Exception error, int consecutiveFailures, HeldLeadership leadership)
+    private async Task<bool> HandleFailureAsync(ServiceFailure failure, int consecutiveFailures, HeldLeadership leadership)
     {
-        metrics.ServiceFailed(leadership.Election);
-        var isRepeat = repeats.TryCount(use.Job.Name, leadership.Election, error);
-        if (!isRepeat)
-        {
-            logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
-        }
-
-        var failure = $"{use.Job.Name} failed: {ErrorText.Of(error)}";
+        var description = $"{use.Job.Name} failed: {ErrorText.Of(failure.Error)}";
         switch (options.ServiceFailureAction)
         {
             case ServiceFailureAction.Restart:
                 var delay = _restartDelay.After(consecutiveFailures);
-                if (!isRepeat)
+                if (!failure.IsRepeat)
                 {
                     logger.ServiceRestarting(leadership.Election, use.Job.Name, delay.TotalSeconds);
                 }
 
-                await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                // Not the token, whose other callbacks are application code.
+                await leadership.StopRequested.WaitAsync(delay, timeProvider).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return true;
             case ServiceFailureAction.StopHost when host.CanStop:
-                StopHost(leadership, failure);
+                StopHost(leadership, description);
                 return false;
             default:
-                Resign(leadership, $"leader service {failure}");
+                Resign(leadership, $"leader service {description}");
                 return false;
         }
     }
@@ -155,84 +154,68 @@ internal sealed class LeaderServiceRunner(
         host.Stop($"Leader service {failure}");
     }
 
-    /// <summary>Runs the service once, and reports it if it fails to stop.</summary>
-    /// <returns>The exception if the service failed before a stop was requested; otherwise null.</returns>
-    private async Task<Exception?> RunOnceAsync(HeldLeadership leadership)
+    /// <summary>Runs the service once. Returns its failure, or null if it returned or stopped as requested.</summary>
+    private async Task<ServiceFailure?> RunOnceAsync(HeldLeadership leadership, CancellationToken lost)
     {
         logger.ServiceStarting(leadership.Election, use.Job.Name, leadership.Term);
         var started = timeProvider.GetTimestamp();
-        var run = ExecuteAsync(leadership);
-        if (options.StuckServiceAction == StuckServiceAction.TerminateProcess)
+        var errors = new ServiceErrors(
+            leadership, host, scopes, error => LogFailure(leadership, error), error => LogWhileStopping(leadership, error));
+        var run = new ServiceRun(leadership, Partition) { Service = Service, Options = options, Errors = errors };
+        await supervisor.WaitForEndAsync(run, ExecuteAsync(run, lost)).ConfigureAwait(false);
+        if (errors.Failure.IsCompleted)
         {
-            stuckServices.TerminateProcessWith(run, use.Job.Name, leadership);
+            return await errors.Failure.ConfigureAwait(false);
         }
 
-        await Task.WhenAny(run, leadership.StopRequested).ConfigureAwait(false);
-        try
+        logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
+        if (errors.IsHostDisposed)
         {
-            await run.WaitAsync(options.StopTimeout, timeProvider).ConfigureAwait(false);
+            // The container may take any time to reach this member, which must not lead without its service until then.
+            driver.BeginShutdown();
         }
-        catch (TimeoutException)
+        else if (leadership.MayBegin && !host.IsStopping && timeProvider.GetElapsedTime(started) < MinRunTime)
         {
-            await stuckServices.ReportAsync(run, use.Job.Name, leadership, options.StopTimeout).ConfigureAwait(false);
-        }
-
-        var error = await run.ConfigureAwait(false);
-        if (error is null)
-        {
-            logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
-            if (leadership.MayBegin && !host.IsStopping && timeProvider.GetElapsedTime(started) < MinRunTime)
-            {
-                logger.ServiceReturnedAtOnce(leadership.Election, use.Job.Name, leadership.Term);
-            }
-        }
-        else if (!leadership.MayBegin)
-        {
-            if (!repeats.TryCount(use.Job.Name, leadership.Election, error))
-            {
-                logger.ServiceFailedWhileStopping(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
-            }
-
-            return null;
+            logger.ServiceReturnedAtOnce(leadership.Election, use.Job.Name, leadership.Term);
         }
 
-        return error;
+        return null;
     }
 
-    /// <summary>Creates the service in a scope, runs it and disposes of it. Returns the exception that it threw, if any.</summary>
-    private async Task<Exception?> ExecuteAsync(HeldLeadership leadership)
+    /// <summary>Creates the service in a scope, runs it and disposes of it. Never faults.</summary>
+    private async Task ExecuteAsync(ServiceRun run, CancellationToken lost)
     {
         // Services that block, as synchronous queue consumers do, would starve the thread pool that log entries and connections need.
         await StartThreads;
+        var leadership = run.Leadership;
         if (!leadership.MayBegin)
         {
-            return null;
+            return;
         }
 
-        var run = new ServiceRun(leadership, Partition) { Service = Service, StuckServiceAction = options.StuckServiceAction };
         ServiceRun.Current = run;
-        Exception? failure = null;
-        var scope = scopes.CreateAsyncScope();
+        AsyncServiceScope? scope = null;
 #pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
         try
         {
+            scope = scopes.CreateAsyncScope();
+            var services = scope.Value.ServiceProvider;
             using var logScope = logger.BeginScope(run);
-            scope.ServiceProvider.GetRequiredService<ElectionScope>().Run = run;
-            var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
-            await service.ExecuteAsync(leadership, leadership.Token).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested || host.IsStopping)
-        {
-            // The service stopped as requested. ApplicationStopping, which it may also observe, is cancelled before its own token.
+            services.GetRequiredService<ElectionScope>().Run = run;
+            var service = (LeaderService)services.GetRequiredService(use.Type);
+            await service.ExecuteAsync(leadership, lost).ConfigureAwait(false);
         }
         catch (Exception error)
         {
-            failure = error;
+            run.Errors.Record(error);
         }
 
         try
         {
-            await scope.DisposeAsync().ConfigureAwait(false);
+            if (scope is { } created)
+            {
+                await created.DisposeAsync().ConfigureAwait(false);
+            }
         }
         catch (Exception error)
         {
@@ -242,8 +225,26 @@ internal sealed class LeaderServiceRunner(
             }
         }
 #pragma warning restore CA1031
+    }
 
-        return failure;
+    private ServiceFailure LogFailure(HeldLeadership leadership, Exception error)
+    {
+        metrics.ServiceFailed(leadership.Election);
+        var isRepeat = repeats.TryCount(use.Job.Name, leadership.Election, error);
+        if (!isRepeat)
+        {
+            logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        }
+
+        return new ServiceFailure(error, isRepeat);
+    }
+
+    private void LogWhileStopping(HeldLeadership leadership, Exception error)
+    {
+        if (!repeats.TryCount(use.Job.Name, leadership.Election, error))
+        {
+            logger.ServiceFailedWhileStopping(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
+        }
     }
 
     private void Resign(HeldLeadership leadership, string reason) =>

@@ -24,7 +24,15 @@ internal sealed class ServiceRun(HeldLeadership leadership, PartitionInfo? parti
     /// <summary>The name of the application's class.</summary>
     public required string Service { get; init; }
 
-    public required StuckServiceAction StuckServiceAction { get; init; }
+    public required ElectionOptions Options { get; init; }
+
+    public required ServiceErrors Errors { get; init; }
+
+    /// <summary>Cancelled if the service has failed and then exceeds its stop timeout. It cancels the token of the stop methods.</summary>
+    public CancellationTokenSource FailedStopTimeout { get; } = new();
+
+    /// <summary>The work of a <c>BackgroundService</c>, which can outlive its <c>StopAsync</c>. Never faults.</summary>
+    public Task BackgroundWork { get; set; } = Task.CompletedTask;
 
     /// <inheritdoc />
     public IEnumerator<KeyValuePair<string, object?>> GetEnumerator()

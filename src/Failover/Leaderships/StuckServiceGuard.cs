@@ -1,28 +1,77 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
 using Failover.Leases;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Leaderships;
 
-/// <summary>Reports leader services that fail to stop, and terminates the process if configured to.</summary>
-internal sealed class StuckServiceGuard(LeaseWatchdog watchdog, IProcessTerminator terminator, FailoverMetrics metrics, ILogger logger)
+/// <summary>Carries out the <see cref="StuckServiceAction"/>, which ends a leader service by ending its process. Thread-safe.</summary>
+internal sealed class StuckServiceGuard(
+    ClusterSettings settings,
+    IMemberDriver driver,
+    FailedHost host,
+    LeaseWatchdog watchdog,
+    IProcessTerminator terminator,
+    GuardedLoggerFactory loggers)
 {
-    /// <summary>Terminates the process if a run outlives its leadership.</summary>
-    public void TerminateProcessWith(Task run, string service, HeldLeadership leadership) => watchdog.Watch(
-        () => run.IsCompleted ? null : leadership.TerminateAt,
-        () => terminator.Terminate(
-            $"Failover: leader service {service} of election '{leadership.Election}' did not stop when the leadership in " +
-            $"term {leadership.Term} was lost. Terminating the process before another member can be promoted.",
-            leadership.FlushTimeout),
-        outlivesHost: true);
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
+    private bool _hasStoppedHost;
 
-    /// <summary>Reports a run that did not stop in time, and reports again when it ends.</summary>
-    public async Task ReportAsync(Task run, string service, HeldLeadership leadership, TimeSpan stopTimeout)
+    /// <summary>Whether a stuck service has caused the host's shutdown.</summary>
+    public bool HasStoppedHost => Volatile.Read(ref _hasStoppedHost);
+
+    /// <summary>Terminates the process if a run outlives its leadership.</summary>
+    public void TerminateIfOutlivingLease(ServiceRun run, Task execution) => TerminateAt(
+        () => execution.IsCompleted ? null : run.Leadership.TerminateAt,
+        run,
+        $"did not stop when the leadership in term {run.Leadership.Term} was lost");
+
+    /// <summary>Applies the configured action to a stuck run that holds up the leadership of an unhealthy or failed leader.</summary>
+    public void ReplaceLeader(ServiceRun run)
     {
-        metrics.ServiceStuck(leadership.Election);
-        logger.ServiceStuck(leadership.Election, service, stopTimeout.TotalSeconds, leadership.Term);
-        await run.ConfigureAwait(false);
-        metrics.StuckServiceEnded(leadership.Election);
-        logger.StuckServiceEnded(leadership.Election, service, leadership.Term);
+        switch (run.Options.StuckServiceAction)
+        {
+            case StuckServiceAction.TerminateProcess:
+                EndTerm(run, timeout: TimeSpan.Zero);
+                break;
+            case StuckServiceAction.StopHost when host.CanStop:
+                EndTerm(run, settings.MaxStopTime);
+                StopHost(run);
+                break;
+        }
     }
+
+    /// <summary>Terminates the process after the timeout, or before its session can expire, unless the term's services end first.</summary>
+    private void EndTerm(ServiceRun run, TimeSpan timeout)
+    {
+        var leadership = run.Leadership;
+        var deadline = watchdog.DeadlineAfter(timeout);
+        driver.FailTerm(leadership.Election, leadership.Term, $"leader service {run.Service} was stuck");
+        TerminateAt(
+            () => leadership.ServicesEnded.IsCompleted ? null : Math.Min(deadline, leadership.TerminateWithSessionAt),
+            run,
+            $"is stuck in term {leadership.Term}");
+    }
+
+    private void StopHost(ServiceRun run)
+    {
+        if (Interlocked.Exchange(ref _hasStoppedHost, true))
+        {
+            return;
+        }
+
+        // A callback can block the host's stop. Meanwhile, a new session would let a successor start alongside the stuck service.
+        driver.BeginShutdown();
+        _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term);
+        host.Stop($"Leader service {run.Service} is stuck.");
+    }
+
+    private void TerminateAt(Func<long?> due, ServiceRun run, string problem) => watchdog.Watch(
+        due,
+        () => terminator.Terminate(
+            $"Failover: leader service {run.Service} of election '{run.Leadership.Election}' {problem}. " +
+            "Terminating the process before another member can be promoted.",
+            run.Leadership.FlushTimeout),
+        outlivesHost: true);
 }

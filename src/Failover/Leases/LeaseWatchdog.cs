@@ -63,6 +63,9 @@ internal sealed class LeaseWatchdog : IDisposable
         }
     }
 
+    /// <summary>Returns a deadline on the watchdog's clock, which stops at breakpoints in some hosts.</summary>
+    public long DeadlineAfter(TimeSpan delay) => _timeProvider.GetTimestamp() + _timeProvider.ToTimestampTicks(delay);
+
     /// <summary>Ends the lease when it expires.</summary>
     /// <param name="lease">The lease to watch until it ends. It may be extended in the meantime.</param>
     /// <param name="onExpired">

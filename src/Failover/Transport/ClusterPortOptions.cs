@@ -110,7 +110,7 @@ internal sealed record ClusterPortOptions
         ListenEndPoint = settings.ListenEndPoint,
         Application = settings.Application,
         ProbeTimeout = settings.ProbeTimeout,
-        PreviousProcessTimeout = settings.PreviousProcessTimeout,
+        PreviousProcessTimeout = settings.MaxStopTime,
         TrustsProxies = settings.CrashDetection == CrashDetection.ConnectionRefusedByProxy,
     };
 

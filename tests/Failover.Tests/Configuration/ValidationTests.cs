@@ -179,7 +179,7 @@ public sealed class ValidationTests
             "Failover:Labels = 33: a member has at most 32 labels.",
             "Failover:Labels:l0 = '" + new string('y', 201) + "': must be a string of at most 200 characters.",
             "Failover:Elections:a:ServiceFailureAction = 7: must be one of ResignAndQuarantine, Restart, StopHost.",
-            "Failover:Elections:a:StuckServiceAction = 7: must be one of Report, TerminateProcess.",
+            "Failover:Elections:a:StuckServiceAction = 7: must be one of Report, TerminateProcess, StopHost.",
         ],
         OptionsTester.Errors(options =>
         {

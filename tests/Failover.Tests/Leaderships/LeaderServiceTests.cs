@@ -137,7 +137,7 @@ public sealed class LeaderServiceTests
         await using var harness = CreateHarness(build: builder => builder.AddLeaderService<SecondService>("orders"));
         var secondMayEnd = new TaskCompletionSource();
         harness.Script.Body = (leadership, lost) =>
-            leadership.Token == lost ? ServiceScript.UntilLost(leadership, lost) : secondMayEnd.Task;
+            lost.CanBeCanceled ? ServiceScript.UntilLost(leadership, lost) : secondMayEnd.Task;
         harness.Elect(term: 1);
         var events = new[] { await harness.Script.NextAsync(), await harness.Script.NextAsync(), await harness.Script.NextAsync() };
         Assert.Equal(["create", "start 1", "start 1"], events.Order());

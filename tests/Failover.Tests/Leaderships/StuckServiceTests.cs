@@ -20,7 +20,7 @@ public sealed class StuckServiceTests
         var (level, message) = await harness.Logs.NextAsync(1205);
         Assert.Equal(LogLevel.Critical, level);
         Assert.StartsWith(
-            "Election orders: leader service ScriptedService has not stopped 30.0 s after its cancellation in term 1.",
+            "Election orders: leader service ScriptedService has not stopped 30.0 s after its cancellation or failure in term 1.",
             message,
             StringComparison.Ordinal);
         Assert.False(harness.Driver.HasCalls);

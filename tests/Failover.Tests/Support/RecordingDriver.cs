@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Failover.Driver;
 using Failover.Operations;
+using Failover.Sessions;
 
 namespace Failover.Tests;
 
@@ -17,6 +18,10 @@ internal sealed class RecordingDriver : IMemberDriver
 
     public bool HasStarted => true;
 
+    public bool IsHealthy { get; set; } = true;
+
+    public IReadOnlyList<StuckRun> Stuck { get; private set; } = [];
+
     public bool HasCalls => _calls.Reader.Count > 0;
 
     public Task<string> NextAsync() => _calls.Reader.ReadAsync().SoonAsync();
@@ -32,6 +37,12 @@ internal sealed class RecordingDriver : IMemberDriver
     }
 
     public void ReportFatalFailure(string election, long term, string reason) => Record($"fatal {election} {term}: {reason}");
+
+    public void ReportStuckServices(IReadOnlyList<StuckRun> runs) => Stuck = runs;
+
+    public void FailTerm(string election, long term, string reason) => Record($"fail {election} {term}: {reason}");
+
+    public void BeginShutdown() => Record("shutdown");
 
     public void ReportPosition(string election, long position) => Record($"position {election} {position}");
 

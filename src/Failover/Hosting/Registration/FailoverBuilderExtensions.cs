@@ -22,8 +22,9 @@ public static class FailoverBuilderExtensions
     /// <see cref="ILeaderElection.Current"/> as a fencing token, because it may already belong to the next leader.
     /// </para>
     /// <para>
-    /// The token of each stop method is cancelled one second after the leadership has ended, or after the call if that is later. It is
-    /// never cancelled while the leadership is held, as in a handover, or under <see cref="StuckServiceAction.TerminateProcess"/>.
+    /// The token of each stop method is cancelled one second after the leadership has ended, or after the call if that is later. While the
+    /// leadership is held, as in a handover, it is cancelled only <see cref="ElectionOptions.StopTimeout"/> after the service has failed.
+    /// It is never cancelled under <see cref="StuckServiceAction.TerminateProcess"/>.
     /// As in a host, a service lives until it is stopped, even if its <c>ExecuteAsync</c> returns. Its stop methods or its disposal must
     /// end its work, because anything that they leave running overlaps the next term.
     /// </para>

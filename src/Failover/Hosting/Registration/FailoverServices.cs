@@ -84,7 +84,7 @@ internal static class FailoverServices
         return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets, registrations.Groups)
         {
             Advice = [.. ConfigurationAdvice.For(options, registrations, environment, provider.GetService<IConfiguration>())],
-            PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
+            MaxStopTime = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });
     }
 
@@ -165,6 +165,9 @@ internal static class FailoverServices
         services.AddScoped<ElectionScope>();
         services.AddSingleton<RepeatedExceptions>();
         services.AddSingleton<ForcedStop>();
+        services.AddSingleton<StuckServiceGuard>();
+        services.AddSingleton<StuckServiceTracker>();
+        services.AddSingleton<ServiceSupervisor>();
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
         services.AddSingleton<ElectionGroups>();
@@ -174,6 +177,7 @@ internal static class FailoverServices
         services.TryAddSingleton(FindOnlyElection);
         services.AddSingleton(provider => new ShutdownSequence(
             provider.GetRequiredService<ElectionRegistry>(),
+            provider.GetRequiredService<ServiceSupervisor>(),
             new ShutdownBudget(
                 provider.GetRequiredService<ClusterSettings>().ShutdownHandOverTimeout,
                 provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),

@@ -5,6 +5,7 @@ internal sealed class ShutdownBudget
 {
     private const double ShareOfMember = 0.9;
     private const double ShareOfHandOver = 0.8;
+    private const double ShareOfBackgroundWork = 0.9;
 
     /// <summary>Allows for the delay before a process is asked to stop, and between the host stopping and the process exiting.</summary>
     private static readonly TimeSpan StopMargin = TimeSpan.FromSeconds(5);
@@ -33,4 +34,7 @@ internal sealed class ShutdownBudget
 
     /// <summary>The time limit for leader services to stop. The remainder is for closing the session and delivering final events.</summary>
     public TimeSpan HandOver { get; }
+
+    /// <summary>The time limit for work that a stopped service has left running. The remainder is for releasing its leadership.</summary>
+    public TimeSpan BackgroundWork => HandOver * ShareOfBackgroundWork;
 }

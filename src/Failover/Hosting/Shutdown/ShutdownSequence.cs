@@ -10,7 +10,7 @@ namespace Failover.Hosting;
 /// streams and deliver the final events to handlers.
 /// </summary>
 internal sealed class ShutdownSequence(
-    ElectionRegistry elections, ShutdownBudget budget, TimeProvider timeProvider, ILogger logger)
+    ElectionRegistry elections, ServiceSupervisor supervisor, ShutdownBudget budget, TimeProvider timeProvider, ILogger logger)
 {
     /// <summary>Logs at startup, while it can still be fixed, that the platform may kill the process before shutdown completes.</summary>
     public void Announce()
@@ -47,6 +47,8 @@ internal sealed class ShutdownSequence(
     {
         logger.Stopping(elections.Elections.Count(election => election.IsLeader));
         var started = timeProvider.GetTimestamp();
+        using var backgroundWorkTimer = timeProvider.CreateTimer(
+            _ => supervisor.StopWaitingForBackgroundWork(), state: null, budget.BackgroundWork, Timeout.InfiniteTimeSpan);
         var releases = elections.Elections.ToDictionary(election => election, election => election.ReleaseForShutdown());
         try
         {
