@@ -25,7 +25,8 @@ public sealed class TeamTests : IAsyncLifetime
         _host.Operations.Record("one", "two", "three", "four", "five", "six");
         _host.Operations.Change(status => status with { RejectedRegistrations = [new("n1", Hidden, "its count differs")] });
         var problem = new KeySourceProblem { Member = "n1", Group = Hidden, Kind = KeySourceProblemKind.Emptied, Since = default };
-        _host.Operations.Change(status => status with { KeySourceProblems = [problem] });
+        var stuck = new StuckService { Member = "n1", Election = Hidden, Service = "Relay", Term = 1, Since = default };
+        _host.Operations.Change(status => status with { KeySourceProblems = [problem], StuckServices = [stuck] });
     }
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();

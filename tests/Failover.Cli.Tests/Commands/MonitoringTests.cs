@@ -54,6 +54,25 @@ public sealed class MonitoringTests
     }
 
     [Theory]
+    [InlineData("status", "dispatcher", true, true, 0)]
+    [InlineData("status --check", "dispatcher", true, true, 5)]
+    [InlineData("status --check", "dispatcher", false, true, 0)]
+    [InlineData("status --check", "dispatcher", true, false, 0)]
+    [InlineData("status --check --name dispatcher", "dispatcher", true, true, 5)]
+    [InlineData("status --check --name dispatcher", "billing", true, true, 0)]
+    public async Task A_stuck_service_is_shown_and_fails_the_check_if_it_is_overdue_and_holds_a_leadership(
+        string command, string election, bool isOverdue, bool holdsLeadership, int exitCode)
+    {
+        var stuck = new StuckService { Member = "w1", Election = election, Service = "Relay", Term = 3, Since = DateTimeOffset.UnixEpoch };
+        await using var member = await FakeMember.StartAsync(
+            new FakeCluster { StuckServices = [stuck with { IsOverdue = isOverdue, HoldsLeadership = holdsLeadership }] });
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(command.Split(' ')));
+        Assert.Contains($"stuck on w1: Relay of {election}", (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("status", VacancyCause.ServiceFailed, 0, "1 of 1 led, 1 failing")]
     [InlineData("status", VacancyCause.ServiceFailed, 0, "The work of dispatcher keeps failing")]
     [InlineData("elections dispatcher", VacancyCause.ServiceFailed, 0, "last error: 28P01")]

@@ -37,6 +37,8 @@ internal sealed class FakeCluster
 
     public IReadOnlyList<KeySourceProblem> KeySourceProblems { get; init; } = [];
 
+    public IReadOnlyList<StuckService> StuckServices { get; init; } = [];
+
     public DateTimeOffset? CertificateExpires { get; init; }
 
     public ClusterStatus Status => new()
@@ -51,6 +53,7 @@ internal sealed class FakeCluster
         Elections = [Election],
         RejectedRegistrations = Rejections,
         KeySourceProblems = KeySourceProblems,
+        StuckServices = StuckServices,
         AuditCount = _audit.Count,
         AuditHead = _audit.Head,
         CertificateExpires = CertificateExpires,

@@ -47,6 +47,9 @@ internal sealed class CoreCluster
     /// <summary>The problems of key sources in the status of each member that has received a summary.</summary>
     public Dictionary<string, IReadOnlyList<KeySourceProblem>> KeySourceProblems { get; } = [];
 
+    /// <summary>The stuck services in the status of each member that has received a summary.</summary>
+    public Dictionary<string, IReadOnlyList<StuckService>> StuckServices { get; } = [];
+
     /// <summary>The latest explanation that any member has received.</summary>
     public Explanation? Explanation { get; private set; }
 
@@ -196,7 +199,13 @@ internal sealed class CoreCluster
                 node.Session.Connected(Voter, node.Channel = ++_lastId, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
-                var outdated = hello with { MaxFormat = OutdatedFormat, ReadsRejections = false, ReadsKeySourceProblems = false };
+                var outdated = hello with
+                {
+                    MaxFormat = OutdatedFormat,
+                    ReadsRejections = false,
+                    ReadsKeySourceProblems = false,
+                    ReadsStuckServices = false,
+                };
                 _coordinator.Received(send.Channel, outdated, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello { Session.IsNonVoter: true } hello } send when ConfirmsCrashes:
@@ -243,6 +252,9 @@ internal sealed class CoreCluster
                 break;
             case SessionOutput.KeySourceProblemsChanged problems:
                 KeySourceProblems[node.Settings.Member] = problems.Items;
+                break;
+            case SessionOutput.StuckServicesChanged stuck:
+                StuckServices[node.Settings.Member] = stuck.Items;
                 break;
             case SessionOutput.Explained explained:
                 Explanation = explained.Explanation;

@@ -146,7 +146,7 @@ public sealed class MemberDriverTests
         accepted.Writer.TryWrite(channel);
         await channel.DeliverAsync(new SessionMessage.Hello(session));
 
-        using (await BlockAsync(driver))
+        using (await BlockAsync(parts.Context.Inbox))
         {
             await channel.DeliverAsync(new SessionMessage.ProbeResult("a", Reachability.Answers, HeardMsAgo: null));
             await (renews ? channel.DeliverAsync(new SessionMessage.Renew(1, 0, null, false, false)) : Task.CompletedTask);
@@ -167,13 +167,13 @@ public sealed class MemberDriverTests
         parts.Start(log);
         TimeSpan arrivedAt;
         Task<IDisposable> later;
-        using (await BlockAsync(parts.Driver))
+        using (await BlockAsync(parts.Context.Inbox))
         {
             time.Advance(TimeSpan.FromSeconds(1));
             arrivedAt = time.GetElapsedTime(0);
             parts.Driver.OnCeasedCoordinator(1);
             time.Advance(TimeSpan.FromSeconds(1));
-            later = BlockAsync(parts.Driver);
+            later = BlockAsync(parts.Context.Inbox);
         }
 
         using (await later)
@@ -207,17 +207,16 @@ public sealed class MemberDriverTests
         return session;
     }
 
-    /// <summary>Keeps the driver's thread in one input, its failure callback, until the result is disposed.</summary>
-    private static async Task<IDisposable> BlockAsync(MemberDriver driver)
+    /// <summary>Keeps the driver's thread in one input until the result is disposed.</summary>
+    private static async Task<IDisposable> BlockAsync(Inbox inbox)
     {
         var entered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var block = new Block();
-        driver.Failed = _ =>
+        inbox.Post(_ =>
         {
             entered.SetResult();
             block.Wait();
-        };
-        driver.OnFailed(new IOException("a test"));
+        });
         await entered.Task.SoonAsync();
         return block;
     }

@@ -56,4 +56,23 @@ public sealed class MemberFailureTests : IDisposable
         Assert.Equal(("broken", 1), (operations.Failure, Environment.ExitCode));
         await cluster.StopAsync(leader.Name).SoonAsync();
     }
+
+    [Fact]
+    public async Task A_stop_callback_can_wait_for_a_failed_member_which_opens_no_new_session()
+    {
+        await using var cluster = new TestCluster(1, failover => failover.AddElection("orders"), TolerantTimings.Apply);
+        await cluster.StartAsync();
+        var leader = await cluster.WaitForLeaderAsync("orders");
+        var election = leader.Election("orders");
+        var seen = new TaskCompletionSource<(int ExitCode, bool IsLeader, Type? Error)>(TaskCreationOptions.RunContinuationsAsynchronously);
+        leader.Host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.Register(() =>
+            seen.SetResult((Environment.ExitCode, election.IsLeader, Record.Exception(HandOver)?.GetType())));
+
+        cluster.Network.FailListener(leader.Name);
+
+        Assert.Equal((1, false, typeof(FailoverException)), await seen.Task.SoonAsync());
+        Assert.True(leader.Host.Services.GetRequiredService<DriverContext>().Session.HasStopped);
+
+        void HandOver() => election.HandOverAsync(null, CancellationToken.None).GetAwaiter().GetResult();
+    }
 }
