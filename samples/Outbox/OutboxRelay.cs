@@ -63,6 +63,7 @@ public sealed class OutboxRelay(IServiceScopeFactory scopes, RelayProgress progr
     {
         null => false,
         DbException { SqlState: "25P03" } => true, // PostgreSQL ended a transaction that was idle for too long.
+        DbException { SqlState: "25006" or null } => true, // In a switchover, the server is read-only, or the driver finds no primary.
         DbException database => database.IsTransient,
         HttpRequestException http => http.StatusCode
             is null or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError,

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Outbox;
 
 /// <summary>Delivers one batch of the outbox. A failed round can be repeated, because the receiver discards duplicates.</summary>
-public sealed class RelayRound(Shop shop, HttpClient receiver)
+public sealed class RelayRound(Shop shop, HttpClient receiver, ILogger<RelayRound> logger)
 {
     // Even if every request takes nearly its timeout of 5 s, a round ends before the progress check fails.
     private const int BatchSize = 10;
@@ -20,15 +20,32 @@ public sealed class RelayRound(Shop shop, HttpClient receiver)
         }
 
         // Send outside the fenced transaction, so that a slow receiver holds no lock.
+        var ids = await DeliverAsync(batch, leadership, lost);
+        await shop.InFenceAsync(leadership, () => shop.Messages.Where(message => ids.Contains(message.Id)).ExecuteDeleteAsync(lost), lost);
+        return ids.Count;
+    }
+
+    /// <summary>Sends messages until one fails, and returns the ids of the delivered ones. Throws if the first one fails.</summary>
+    private async Task<List<Guid>> DeliverAsync(List<OutboxMessage> batch, Leadership leadership, CancellationToken lost)
+    {
+        List<Guid> delivered = [];
         foreach (var message in batch)
         {
             leadership.ThrowIfLost();
-            await SendAsync(message, lost);
+            try
+            {
+                await SendAsync(message, lost);
+                delivered.Add(message.Id);
+            }
+            catch (Exception error) when (delivered.Count > 0 && !lost.IsCancellationRequested)
+            {
+                // Repeating the whole batch would use up a rate limit on duplicates. The next round begins with the failed message.
+                logger.LogWarning(error, "The round ends after {Delivered} of {Count} messages", delivered.Count, batch.Count);
+                break;
+            }
         }
 
-        var ids = batch.ConvertAll(message => message.Id);
-        await shop.InFenceAsync(leadership, () => shop.Messages.Where(message => ids.Contains(message.Id)).ExecuteDeleteAsync(lost), lost);
-        return batch.Count;
+        return delivered;
     }
 
     private async Task SendAsync(OutboxMessage message, CancellationToken lost)

@@ -1,22 +1,60 @@
 using Failover;
+using Failover.Fencing;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Samples.Tests.Docs;
+using FakeElection = Failover.Testing.FakeElection;
 
 namespace Samples.Tests.Guides;
 
-/// <summary>The examples of <c>docs/guides/leader-services.md</c>. <c>OutboxRelayTests</c> covers the behavior of its loop.</summary>
+/// <summary>The examples of <c>docs/guides/leader-services.md</c>.</summary>
 public sealed class LeaderServicesTests
 {
     private const string Page = "docs/guides/leader-services.md";
 
-    [Fact]
-    public void The_main_example_is_the_loop_of_the_Outbox_sample()
-    {
-        var sample = File.ReadAllText(Path.Combine(Repository.Root, "samples", "Outbox", "OutboxRelay.cs"));
-        var example = File.ReadAllText(Path.Combine(Repository.Root, Page)).Split("```")[1];
+    private const string TestInvoices =
+        """
+        sealed class TestInvoices(Func<Task> round) : IInvoices
+        {
+            public Task SendDueAsync(Leadership leadership, CancellationToken lost) => round();
+        }
+        """;
 
-        Assert.Equal(sample.Split("namespace Outbox;")[1].Trim(), example.Split("using Polly;")[1].Trim());
+    private static readonly Func<WebApplicationBuilder, WebApplication> Loop =
+        new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("AddLeaderService<InvoiceSender>");
+
+    private readonly ManualTime _time = new();
+
+    [Fact]
+    public async Task The_loop_works_on_the_leader_and_leaves_the_application_unchanged()
+    {
+        var rounds = 0;
+        await using var cluster = new RecipeCluster(
+            ExistingApplication.With(Loop), services => AddInvoices(services, () => Task.FromResult(Interlocked.Increment(ref rounds))));
+        var member = await cluster.StartVoterAsync();
+
+        await Eventually.TrueAsync(() => rounds > 0);
+        await ExistingApplication.AssertUnchangedAsync(member);
     }
+
+    [Fact]
+    public async Task The_loop_retries_each_outage_for_30_seconds_and_then_throws()
+    {
+        var rounds = 0;
+        var running = RunLoopAsync(() => ++rounds == 30 ? Task.CompletedTask : throw new IOException());
+
+        for (var second = 0; second < 60; second++)
+        {
+            await _time.PassAsync(TimeSpan.FromSeconds(1));
+        }
+
+        await Assert.ThrowsAsync<IOException>(running.SoonAsync);
+        Assert.Equal(61, rounds);
+    }
+
+    [Fact]
+    public Task The_loop_does_not_retry_a_rejected_term() =>
+        Assert.ThrowsAsync<StaleTermException>(RunLoopAsync(() => throw new StaleTermException(1, 2)).SoonAsync);
 
     [Fact]
     public async Task A_service_that_steps_down_leaves_the_other_election_and_the_application_unchanged()
@@ -42,5 +80,17 @@ public sealed class LeaderServicesTests
         Assert.True(newsletter.IsHeld);
         Assert.Empty(cluster.Errors);
         await ExistingApplication.AssertUnchangedAsync(a, b);
+    }
+
+    private static IServiceCollection AddInvoices(IServiceCollection services, Func<Task> round) =>
+        services.AddSingleton(round).AddScoped(Loop.Method.Module.GetType("IInvoices")!, Loop.Method.Module.GetType("TestInvoices")!);
+
+    private async Task RunLoopAsync(Func<Task> round)
+    {
+        await using var services = AddInvoices(new ServiceCollection().AddLogging(), round).BuildServiceProvider(validateScopes: true);
+        var loop = (LeaderService)ActivatorUtilities.CreateInstance(services, Loop.Method.Module.GetType("InvoiceSender")!, _time);
+        var election = new FakeElection("invoices");
+        election.Grant();
+        await election.RunAsync(loop);
     }
 }

@@ -32,6 +32,7 @@ public sealed class OutboxRelayTests : IAsyncDisposable
         _shop = new Shop(database);
         _progress = new RelayProgress(_election, _time);
         _services = new ServiceCollection()
+            .AddLogging()
             .AddScoped(_ =>
             {
                 var shop = new Shop(database);
@@ -88,6 +89,8 @@ public sealed class OutboxRelayTests : IAsyncDisposable
     [InlineData("HTTP timeout")]
     [InlineData("57P01")]
     [InlineData("25P03")]
+    [InlineData("25006")]
+    [InlineData("no suitable host")]
     public async Task A_transient_error_repeats_the_message_with_the_same_key(string error)
     {
         _receiver.Respond = () => _receiver.Keys.Count == 1 ? Fail(error) : HttpStatusCode.NoContent;
@@ -115,6 +118,52 @@ public sealed class OutboxRelayTests : IAsyncDisposable
         Assert.Contains(error, thrown.GetBaseException().Message, StringComparison.Ordinal);
         Assert.Single(_receiver.Keys);
         Assert.Equal(1, await _shop.Messages.CountAsync(Token));
+    }
+
+    [Theory]
+    [InlineData("429")]
+    [InlineData("HTTP timeout")]
+    public async Task A_backlog_passes_a_rate_limit_that_outlasts_the_retries_and_the_progress_check(string error)
+    {
+        // The receiver accepts four messages, which is less than a batch, every 20 s.
+        var window = TimeSpan.FromSeconds(20);
+        ConcurrentQueue<long> accepted = [];
+        _receiver.Respond = () =>
+        {
+            if (accepted.Count(time => _time.GetElapsedTime(time) < window) == 4)
+            {
+                return Fail(error);
+            }
+
+            accepted.Enqueue(_time.GetTimestamp());
+            return HttpStatusCode.NoContent;
+        };
+        _ = await StartAsync(messages: 20);
+
+        for (var remaining = 16; remaining > 0; remaining -= 4)
+        {
+            await _time.WaitForTimerAsync(FirstRetryDelay);
+            Assert.Equal(remaining, await _shop.Messages.CountAsync(Token));
+            Assert.Equal(HealthStatus.Healthy, (await _progress.CheckHealthAsync(new HealthCheckContext(), Token)).Status);
+            _time.Advance(window);
+        }
+
+        await _time.WaitForTimerAsync(PollInterval);
+        Assert.Equal(0, await _shop.Messages.CountAsync(Token));
+        Assert.Equal(20, accepted.Count);
+        Assert.Equal(20, _receiver.Keys.Distinct().Count());
+    }
+
+    [Fact]
+    public async Task A_rejected_message_ends_the_service_after_the_earlier_ones_are_deleted()
+    {
+        _receiver.Respond = () => _receiver.Keys.Count <= 2 ? HttpStatusCode.NoContent : HttpStatusCode.BadRequest;
+        var running = await StartAsync(messages: 3);
+
+        var thrown = await Assert.ThrowsAsync<HttpRequestException>(running.SoonAsync);
+
+        var rejected = Assert.Single(await _shop.Messages.ToListAsync(Token));
+        Assert.Contains($"400 for message {rejected.Id}", thrown.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -165,7 +214,8 @@ public sealed class OutboxRelayTests : IAsyncDisposable
     {
         "connection refused" => throw new HttpRequestException(HttpRequestError.ConnectionError),
         "HTTP timeout" => throw new TaskCanceledException(error, new TimeoutException()),
-        [_, _, 'P', _, _] => throw new DbUpdateException("EF Core", new PostgresException("PostgreSQL", "FATAL", "FATAL", error)),
+        "no suitable host" => throw new NpgsqlException("No suitable host was found."),
+        { Length: 5 } => throw new DbUpdateException("EF Core", new PostgresException("PostgreSQL", "FATAL", "FATAL", error)),
         _ => Enum.Parse<HttpStatusCode>(error),
     };
 
