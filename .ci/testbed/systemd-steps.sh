@@ -26,7 +26,7 @@ create_operator_commands() {
   cd "$STATE/work/bin"
   printf '#!/bin/sh\nexec "$@"\n' >sudo
   # shellcheck disable=SC2016
-  printf '#!/bin/sh\nsed -i "s/^Failover__Member=.*/Failover__Member=n$(hostname | tr -dc 0-9)/" "$1"\n' >sudoedit
+  printf '#!/bin/sh\nsed -i "s/Failover__Member=.*/Failover__Member=n$(hostname | tr -dc 0-9)/" "$1"\n' >sudoedit
   printf '#!/bin/sh\nexec /usr/bin/journalctl "$1" "$2" --lines 3\n' >journalctl
   cat >ssh <<END
 #!/bin/bash
@@ -61,13 +61,18 @@ check_services() {
   check_leaders "$1" 1 $MAX_GAP
 }
 
-test_systemd() {
-  local machine since term
+# Removes all machines, and starts the one that connects the next ones.
+reset_systemd_platform() {
   remove_machines
   use_platform systemd || true
   cp -r "$PROGRAMS/cli" "$STATE/work"
   create_operator_commands
   power_on_control
+}
+
+test_systemd() {
+  local machine since term
+  reset_systemd_platform
   for machine in shop{1..3}; do
     boot "$machine"
     cp -r "$PROGRAMS/released-web" "$STATE/$machine/root/opt/shop"
@@ -98,6 +103,7 @@ test_systemd() {
   check_services "$since"
 
   check_witness
+  check_dedicated_voters
 }
 
 # failover.service takes the place of the third member, with its data directory.
@@ -125,4 +131,36 @@ is_other_service_leading() {
   local other=shop1
   [ "$1" != shop1 ] || other=shop2
   on $other curl --fail --silent --max-time 2 127.0.0.1:8080 | jq --exit-status .isLeader
+}
+
+# Steps 4 to 7 of the production checklist, with voter.conf in place of step 6. The machine "control" is the workstation.
+start_dedicated_voters() {
+  local number root
+  follow control "$(block deploy/production.md '4. Create the certificates')" "$(block deploy/production.md '5. Configure the voters')"
+  for number in 1 2 3; do
+    boot "shop$number"
+    root=$STATE/shop$number/root
+    cp -r "$PROGRAMS/cli" "$root/opt/failover"
+    install -D -m 600 -t "$root/etc/failover" "$STATE"/work/{voter.json,certs/ca.crt,certs/n"$number".{crt,key}}
+
+    # A member.env, which has another ClusterId, must be neither required nor read.
+    [ "$number" != 3 ] || cp "$STATE/work/deploy/systemd/member.env" "$root/etc/failover"
+    follow "shop$number" "$(block deploy/systemd.md 'Dedicated voters')"
+  done
+  on control mount --bind "$STATE/shop1/root/etc/hosts" /etc/hosts
+  follow control "$(block deploy/production.md '7. Connect the CLI')"
+}
+
+is_voter_restarted() { [ "$(on "$1" systemctl show --value --property NRestarts failover)" -gt 0 ]; }
+
+check_dedicated_voters() {
+  cd "$STATE"
+  reset_systemd_platform
+  start_dedicated_voters
+  await 60 on shop1 test -s /var/lib/failover/audit.jsonl
+
+  on shop1 systemctl kill --signal KILL failover
+  await 60 is_voter_restarted shop1
+  await 60 on control curl --fail --silent --max-time 2 --cacert certs/ca.crt https://shop1.example:8443/health/ready
+  await 60 on control failover status --check-voters
 }

@@ -14,7 +14,7 @@ internal sealed partial class Checklist
             .Select(block => block.Groups[1].Value));
     }
 
-    /// <summary>The Prometheus configuration that the monitoring page gives for the checklist's voters.</summary>
+    /// <summary>The Prometheus configuration that the monitoring page gives for the checklist's members.</summary>
     public static string ScrapeConfig => ScrapeBlock().Matches(Read("operations", "monitoring.md")).Single().Value;
 
     public IReadOnlyCollection<string> Remaining => _blocks;

@@ -4,7 +4,7 @@ namespace Samples.Tests.Deployment;
 
 /// <summary>
 /// Runs the commands of docs/deploy/production.md in their order. The test adds only what the page describes in prose: it copies the files,
-/// supplies the application's own settings and the webhook, starts Prometheus, and kills the leader.
+/// supplies the application's own settings and the webhook, starts Prometheus, and kills and restarts the leader.
 /// </summary>
 [Collection(nameof(NamedHosts))]
 public sealed class ProductionChecklistTests
@@ -40,13 +40,17 @@ public sealed class ProductionChecklistTests
           jq '.data.result | length'
         """;
 
+    private const string ListTargets =
+        "curl --fail --silent --show-error http://127.0.0.1:9090/api/v1/targets | jq --raw-output '.data.activeTargets[].scrapeUrl'";
+
     private static readonly string[] Voters = ["n1", "n2", "n3"];
     private static readonly string[] Replicas = ["web1", "web2"];
 
     private readonly Checklist _checklist = new();
+    private string _replicaCommands = "";
 
     [CiFact]
-    public async Task The_checklist_ends_with_a_killed_leader_an_approval_and_completed_work()
+    public async Task The_checklist_ends_with_completed_work_after_an_approval_and_after_a_restart_without_one()
     {
         await using var machines = await ChecklistMachines.CreateAsync();
         var webhook = machines.Start(ChecklistMachines.Workstation, WebhookReceiver);
@@ -79,6 +83,11 @@ public sealed class ProductionChecklistTests
         await ChecklistMachines.WaitForLineAsync(webhook, "\"event\":\"leads-again\"", "\"election\":\"outbox\"");
         await Eventually.TrueAsync("the order is shipped", async () => await CountShipmentsAsync(machines, survivor, order) == 1);
         Assert.Empty(_checklist.Remaining);
+
+        await replicas[survivor].DisposeAsync();
+        await ChecklistMachines.WaitForLineAsync(StartReplica(machines, survivor), "Application started");
+        order = await PlaceOrderAsync(machines, survivor);
+        await Eventually.TrueAsync("the restarted leader ships", async () => await CountShipmentsAsync(machines, survivor, order) == 1);
     }
 
     private async Task StartVotersAsync(ChecklistMachines machines)
@@ -101,18 +110,23 @@ public sealed class ProductionChecklistTests
 
     private async Task<Dictionary<string, ShellSession>> StartReplicasAsync(ChecklistMachines machines)
     {
-        var start = WithLocalWebhook(_checklist.Take("each replica", "/opt/shop/Outbox.dll"))
+        _replicaCommands = WithLocalWebhook(_checklist.Take("each replica", "/opt/shop/Outbox.dll"))
             .Replace("/opt/shop/Outbox.dll", $"'{RunningSample.PathOf("Outbox")}'", StringComparison.Ordinal);
-        var settings = $"export ConnectionStrings__Sqlite='Data Source={machines.Database}' Receiver=http://localhost:8080/shipments";
         Dictionary<string, ShellSession> started = [];
         foreach (var replica in Replicas)
         {
             machines.Copy(replica, "/etc/shop", "certs/ca.crt", "certs/joined.crt", "certs/joined.key");
-            started[replica] = machines.Start(replica, $"{settings}\n{start}");
+            started[replica] = StartReplica(machines, replica);
         }
 
         await Task.WhenAll(started.Values.Select(replica => ChecklistMachines.WaitForLineAsync(replica, "Application started")));
         return started;
+    }
+
+    private ShellSession StartReplica(ChecklistMachines machines, string replica)
+    {
+        var settings = $"export ConnectionStrings__Sqlite='Data Source={machines.Database}' Receiver=http://localhost:8080/shipments";
+        return machines.Start(replica, $"{settings}\n{_replicaCommands.Replace("web1", replica, StringComparison.Ordinal)}");
     }
 
     private async Task ConfirmReplicasAsync(ChecklistMachines machines)
@@ -146,6 +160,10 @@ public sealed class ProductionChecklistTests
         await ChecklistMachines.WaitForLineAsync(prometheus, "Server is ready");
         await Eventually.TrueAsync(
             "Prometheus has the metrics of all voters", async () => await machines.RunAsync(CountScrapedVoters) == $"{Voters.Length}");
+
+        // The sample has no exporter. PrometheusTests runs the recipe that serves these URLs.
+        var targets = await machines.RunAsync(ListTargets);
+        Assert.All(Replicas, replica => Assert.Contains($"http://{replica}.example:9464/metrics", targets));
     }
 
     private static bool IsApprovalByAlice(string auditRow) =>
