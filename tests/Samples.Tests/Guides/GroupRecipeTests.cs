@@ -26,6 +26,8 @@ public sealed class GroupRecipeTests
 
         """;
 
+    private const string OtherElections = """builder.Services.AddFailover().AddElectionGroup("control").AddElection("orders");""";
+
     private static readonly DocsPage Page = new("docs/guides/election-groups.md", edit: Complete);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -103,6 +105,35 @@ public sealed class GroupRecipeTests
         await ExistingApplication.AssertUnchangedAsync(member);
     }
 
+    [Fact]
+    public async Task Balancing_does_not_interrupt_a_rebuild_while_another_replica_waits()
+    {
+        await using var cluster = CreateCluster("class Reindexer", builder => builder.Services.PostConfigure<FailoverOptions>(
+            options => options.Elections["index"].BalanceDelay = options.Elections["control"].BalanceDelay = TimeSpan.Zero));
+        await cluster.StartAsync();
+        var rebuilds = await LeadBeforeStandbyJoinsAsync(cluster, "index");
+
+        // A move in the group that became uneven later shows that the balancer has run.
+        var controls = await LeadBeforeStandbyJoinsAsync(cluster, "control");
+        await Eventually.TrueAsync(() => controls.Any(leadership => !leadership.IsHeld));
+
+        Assert.All(rebuilds, leadership => Assert.False(leadership.Token.IsCancellationRequested));
+    }
+
+    private static async Task<List<Leadership>> LeadBeforeStandbyJoinsAsync(RecipeCluster cluster, string group)
+    {
+        string[] keys = ["books", "films"];
+        List<Leadership> leaderships = [];
+        foreach (var key in keys)
+        {
+            var candidacy = await cluster.Leader.Get<IElectionGroups>().JoinAsync(group, key, Token);
+            leaderships.Add(await candidacy.WaitForLeadershipAsync(Token).SoonAsync());
+        }
+
+        await cluster.Standby.Get<IElectionGroups>().SetAsync(group, keys, Token);
+        return leaderships;
+    }
+
     /// <summary>Adds what the page leaves to the reader.</summary>
     private static string Complete(string code)
     {
@@ -111,6 +142,7 @@ public sealed class GroupRecipeTests
             return code + TestStore;
         }
 
+        code = code.Replace("public sealed class Reindexer", $"{OtherElections}public sealed class Reindexer", StringComparison.Ordinal);
         return code.Contains("class ImportWorker", StringComparison.Ordinal) ? ImportRegistration + code : code;
     }
 
