@@ -2,16 +2,18 @@ namespace Failover.Cli.Commands;
 
 internal sealed class PauseCommand : ElectionCommand
 {
+    private const string NoSuccessor = "If the leader loses its lease, no member leads until the pause ends.";
+
     private readonly Option<TimeSpan?> _for = Parsers.Duration(
         "--for", "The duration, for example 10m. Default: until resumed.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(365));
 
     public PauseCommand()
         : base(
             "pause",
-            "Suspends promotions and promotion requests. The current leader continues. It lasts until resumed or --for elapses.",
+            $"Suspends promotions and promotion requests. The current leader continues. {NoSuccessor}",
             ReasonRule.Required,
             confirms: false,
-            new Example("pause dispatcher --for 10m --reason 'network maintenance'", "Pauses the election for ten minutes."),
+            new Example("pause dispatcher --for 10m --reason 'the job corrupts data'", "Starts no new leader for ten minutes."),
             new Example("pause orders --reason 'schema migration'", "Pauses every partition of the set orders."))
     {
         Options.Add(_for);
@@ -41,7 +43,7 @@ internal sealed class PauseCommand : ElectionCommand
         catch (CliException)
         {
             // The election is paused, and an operator who may pause it need not be allowed to read it.
-            call.Printer.Line(Piece.Warning("A pause stops no leader. If there is one, its services keep running."));
+            call.Printer.Line(Piece.Warning($"A pause stops no leader. If there is one, its services keep running. {NoSuccessor}"));
         }
     }
 
@@ -59,8 +61,8 @@ internal sealed class PauseCommand : ElectionCommand
         var verb = distinct is [_] ? "keeps" : "keep";
         return
         [
-            Piece.Warning($"{Words.List(distinct, max: 3)} {verb} leading {subject}, so the work continues."),
-            " To stop it: ",
+            Piece.Warning($"{Words.List(distinct, max: 3)} {verb} leading {subject}, so the work continues. {NoSuccessor}"),
+            " To stop the work: ",
             Piece.Command($"failover resign {selection} --reason TEXT"),
         ];
     }

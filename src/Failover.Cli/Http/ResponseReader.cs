@@ -149,8 +149,14 @@ internal static class ResponseReader
             ? [$"To bypass the proxy for members in your network, add {behind.Root.Host} to the variable NO_PROXY."]
             : [];
 
+    private static string AdviceOnRedirect(Uri location, bool hadToken) => hadToken
+        ? $"The server redirects to {location}. Redirects are not followed, to protect your token; use that URL if you trust it."
+        : $"The server redirects to {location}. If that is a sign-in page, authenticate with --token or FAILOVER_TOKEN. " +
+            "Otherwise, use that URL if you trust it.";
+
     private static string[] NextOf(ServerResponse response, bool isFromMember) => response.Status switch
     {
+        _ when response.Location is { } location => [AdviceOnRedirect(location, response.HadToken), .. AdviceOnProxies([response.Server])],
         _ when !isFromMember && response.Proxy is not null => [.. AdviceOnProxies([response.Server])],
         HttpStatusCode.NotFound when !isFromMember && response.Server.IsDefault => [AdviceOnServers([response.Server]), AdviceOnMapping],
         HttpStatusCode.Unauthorized when response.HadToken => ["Check the token in --token, FAILOVER_TOKEN or the saved context."],
@@ -159,8 +165,6 @@ internal static class ResponseReader
         ["You may lack the required role. If the application has no authentication configured, it rejects all commands."],
         HttpStatusCode.NotFound when !isFromMember =>
         [$"{response.Server} has no such endpoint. Check the path; the default is /failover.", AdviceOnMapping],
-        _ when response.Location is { } location =>
-        [$"The server redirects to {location}. Redirects are not followed, to protect your token; use that URL if you trust it."],
         _ => [],
     };
 

@@ -162,15 +162,17 @@ public sealed class GroupKeyTests
     }
 
     [Theory]
-    [InlineData("pause tenant --key Acme", "n1 keeps leading tenant[\"Acme\"], so the work continues. To stop it: failover resign tenant --key Acme --reason TEXT")]
-    [InlineData("pause tenant", "7 elections paused. n1 keeps leading 7 of them, so the work continues. To stop it: failover resign tenant --reason TEXT")]
-    public async Task A_pause_states_who_keeps_leading(string line, string expected)
+    [InlineData("tenant --key Acme", "n1 keeps leading tenant[\"Acme\"]")]
+    [InlineData("tenant", "7 elections paused. n1 keeps leading 7 of them")]
+    public async Task A_pause_states_who_keeps_leading_and_that_no_successor_follows(string selection, string leaders)
     {
         await using var member = await StartAsync();
         var tool = new Tool(member);
 
-        Assert.Equal(0, await tool.RunAsync($"{line} --reason x".Split(' ')));
+        Assert.Equal(0, await tool.RunAsync($"pause {selection} --reason x".Split(' ')));
 
+        var expected = $"{leaders}, so the work continues. If the leader loses its lease, no member leads until the pause ends. "
+            + $"To stop the work: failover resign {selection} --reason TEXT";
         Assert.Equal(expected, tool.Out.Text.TrimEnd().Split('\n')[^1]);
     }
 

@@ -185,6 +185,24 @@ public sealed class ServerChoiceTests
         Assert.All(member.Received, request => Assert.Equal("Bearer secret", request.Headers["Authorization"]));
         Assert.Empty(other.Received);
         Assert.Contains("redirects to", tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("FAILOVER_TOKEN", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_redirect_without_a_token_names_the_variable()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("GET elections/dispatcher", context =>
+        {
+            context.Response.Redirect("/sign-in");
+            return Task.CompletedTask;
+        });
+        var tool = new Tool(member);
+
+        Assert.Equal(1, await tool.RunAsync("elections", "dispatcher"));
+
+        Assert.Contains("redirects to /sign-in", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("FAILOVER_TOKEN", tool.Error.Text, StringComparison.Ordinal);
     }
 
     /// <summary>A reserved port that refuses connections.</summary>
