@@ -83,6 +83,9 @@ try
 {
     await using var scope = app.Services.CreateAsyncScope();
     await scope.ServiceProvider.GetRequiredService<Shop>().CreateTablesAsync();
+
+    // EF Core's first query is slow. Run it now, so that it does not delay this replica's first round after a failover.
+    await scope.ServiceProvider.GetRequiredService<RelayRound>().ReadBatchAsync(CancellationToken.None);
 }
 catch (Exception error) when (error is DbException or ArgumentException or InvalidOperationException)
 {

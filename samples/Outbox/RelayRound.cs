@@ -13,7 +13,7 @@ public sealed class RelayRound(Shop shop, HttpClient receiver, ILogger<RelayRoun
     /// <summary>Returns the number of messages that were delivered.</summary>
     public async Task<int> RunAsync(Leadership leadership, CancellationToken lost)
     {
-        var batch = await shop.Messages.AsNoTracking().OrderBy(message => message.Id).Take(BatchSize).ToListAsync(lost);
+        var batch = await ReadBatchAsync(lost);
         if (batch.Count == 0)
         {
             return 0;
@@ -24,6 +24,9 @@ public sealed class RelayRound(Shop shop, HttpClient receiver, ILogger<RelayRoun
         await shop.InFenceAsync(leadership, () => shop.Messages.Where(message => ids.Contains(message.Id)).ExecuteDeleteAsync(lost), lost);
         return ids.Count;
     }
+
+    public Task<List<OutboxMessage>> ReadBatchAsync(CancellationToken cancellationToken) =>
+        shop.Messages.AsNoTracking().OrderBy(message => message.Id).Take(BatchSize).ToListAsync(cancellationToken);
 
     /// <summary>Sends messages until one fails, and returns the ids of the delivered ones. Throws if the first one fails.</summary>
     private async Task<List<Guid>> DeliverAsync(List<OutboxMessage> batch, Leadership leadership, CancellationToken lost)

@@ -66,7 +66,7 @@ public sealed class OutboxIdleTests : IAsyncDisposable
     }
 
     private static Task LetWarmUpFinishAsync() =>
-        Task.Delay(TimeSpan.FromSeconds(5), TimeProvider.System, TestContext.Current.CancellationToken);
+        Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System, TestContext.Current.CancellationToken);
 
     private async Task<long> ReadTermAsync() => (long)(await _shop.Voters.ReadElectionAsync())!["term"]!;
 
