@@ -1,6 +1,6 @@
 // Candidates as a table, with rank or reason.
 
-import { h, bdi } from './dom.js';
+import { h, bdi, update } from './dom.js';
 import { count, labelsOf, session } from './words.js';
 
 /** Whether it cannot be promoted now. One that was rejected has a rank still, and an operator may choose it after all. */
@@ -31,4 +31,13 @@ function against(candidate, isRanked, passedOver) {
     candidate.isCoordinator ? 'coordinator' : null,
   ];
   return facts.filter(Boolean).join(', ');
+}
+
+/** Marks the members in a form's list that have stopped or left the election. They stay selectable, because they may return. */
+export function markFormerCandidates(form, { candidates }) {
+  for (const option of form.querySelectorAll(':is([name=candidate], [name=target]) option:enabled:not([value=""])')) {
+    const isCandidate = candidates.some(candidate => candidate.member === option.value && candidate.session);
+    option.dataset.original ??= option.textContent;
+    update(option, isCandidate ? option.dataset.original : `${option.value} (no longer a candidate)`);
+  }
 }

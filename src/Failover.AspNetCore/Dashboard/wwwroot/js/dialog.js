@@ -2,7 +2,7 @@
 
 import { h, bdi, update } from './dom.js';
 import { act, read } from './api.js';
-import { candidateTable } from './candidates.js';
+import { candidateTable, markFormerCandidates } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
 import { displayName } from './keys.js';
 import { leftVacant, outlook } from './outlook.js';
@@ -26,7 +26,8 @@ export async function ask(verb, subject, status) {
     send({ verb, subject, released }, form, answer, event.submitter);
   });
   show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released, verb === 'drain'), preview ?? [], form]);
-  open = command.isAboutMember || command.route ? null : { verb, subject, warning };
+  open = command.isAboutMember || command.route ? null : { verb, subject, warning, form };
+  markFormerCandidates(form, subject);
   form.querySelector('select, input')?.focus();
   if (preview) {
     form.elements.approve?.addEventListener('change', () => showPreview(verb, subject, form, preview));
@@ -65,6 +66,7 @@ export function tellDialog(status) {
     const now = status.details.find(election => election.name === open.subject.name);
     const warning = changedSince(open.verb, open.subject, now) ?? commands[open.verb].caution?.(now) ?? '';
     update(open.warning, warning);
+    markFormerCandidates(open.form, now ?? open.subject);
   }
 }
 
