@@ -63,7 +63,7 @@ internal sealed class Fleet : IAsyncDisposable
         await Members.StartAsync();
         for (_starting = 0; _starting < _applications; _starting++)
         {
-            await Members.JoinAsync($"app-{_starting + 1:00}");
+            await Members.JoinAsync(NameOf(_starting));
             if (_starting == 0)
             {
                 await WaitUntilAsync(status =>
@@ -88,6 +88,13 @@ internal sealed class Fleet : IAsyncDisposable
             : election.Leader is { Member: not BillingLeader }));
     }
 
+    /// <summary>Starts a stopped application member again, with the same elections.</summary>
+    public Task RejoinAsync(string name)
+    {
+        _starting = Enumerable.Range(0, _applications).Single(index => NameOf(index) == name);
+        return Members.JoinAsync(name);
+    }
+
     public async Task WaitUntilAsync(Func<ClusterStatus, bool> condition)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
@@ -104,6 +111,8 @@ internal sealed class Fleet : IAsyncDisposable
 
         await Members.DisposeAsync();
     }
+
+    private static string NameOf(int application) => $"app-{application + 1:00}";
 
     private static bool IsBilling(ElectionStatus election) => election.Policy.Name == PromotionPolicy.OperatorApprovedName;
 

@@ -77,19 +77,19 @@ export class Connection {
       this.#offerSignIn();
     } else if (this.#lostAt !== null) {
       this.#line.className = 'connection bad';
-      this.#text.textContent = status ? `Disconnected from ${status.member}` : 'Disconnected';
+      update(this.#text, status ? `Disconnected from ${status.member}` : 'Disconnected');
       this.#warn(status ? `The connection to ${status.member} is lost. This page is out of date.` : 'The dashboard could not be loaded from this member.', true);
     } else if (status?.outage) {
       this.#line.className = 'connection bad';
-      this.#text.textContent = 'No majority';
+      update(this.#text, 'No majority');
       this.#warn(status.outage, false);
     } else if (status && !status.hasSession) {
       this.#line.className = 'connection warn';
-      this.#text.textContent = `${status.member} is partitioned`;
+      update(this.#text, `${status.member} is partitioned`);
       this.#warn(`${status.member} has no valid lease: it is partitioned from the voters, or a coordinator is being elected. This page may be out of date.`, false);
     } else if (status) {
       this.#line.className = 'connection good';
-      this.#text.textContent = `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`;
+      update(this.#text, `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`);
       const warnings = [status.voterWarning, status.certificateWarning, ...status.failureWarnings ?? [], ...status.registrationWarnings ?? [], ...status.approvalNotices ?? []].filter(Boolean);
       this.#notice.hidden = warnings.length === 0;
       this.#notice.classList.remove('bad');
@@ -100,7 +100,7 @@ export class Connection {
   #offerSignIn() {
     document.title = 'Signed out · Failover';
     this.#line.className = 'connection bad';
-    this.#text.textContent = 'Signed out';
+    update(this.#text, 'Signed out');
     this.#notice.hidden = false;
     this.#notice.classList.remove('bad');
     update(this.#notice,

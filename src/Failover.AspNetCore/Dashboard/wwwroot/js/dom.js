@@ -11,6 +11,9 @@ export const s = (tag, attributes, ...children) => fill(document.createElementNS
 /** Text from outside: its direction does not spill over to what stands around it. */
 export const bdi = text => h('bdi', null, printable(String(text ?? '')));
 
+/** Hides a running clock from screen readers. Each change is an event, and Orca drops announcements while many events are queued. */
+export const ticking = (...children) => h('span', { 'aria-hidden': 'true' }, children);
+
 // A control character would be invisible, or an empty box.
 const printable = text => text.replace(/[^\P{Cc}\s]/gu, character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 

@@ -88,8 +88,8 @@ function welcome() {
 
 function draw() {
   const focused = document.activeElement;
-  at('cluster-id').textContent = clusterName(status);
-  document.title = titleOf(status);
+  update(at('cluster-id'), clusterName(status));
+  update(document.head.querySelector('title'), titleOf(status));
   update(at('vacancies'), vacancyLines(status));
   update(at('totals'), totalTiles(status));
   drawElections();

@@ -1,6 +1,6 @@
 // The table of members, worst first.
 
-import { h, bdi } from './dom.js';
+import { h, bdi, ticking } from './dom.js';
 import { successors } from './commands.js';
 import { forMember, forVoters } from './permissions.js';
 import { figure, labelsOf } from './words.js';
@@ -29,7 +29,7 @@ const row = (member, status, leaseMs) => h('tr', { 'data-key': member.name, clas
   h('th', { scope: 'row', class: 'name' },
     h('span', { class: `swatch member-${status.members.indexOf(member) % 7}`, 'aria-hidden': 'true' }), bdi(member.name),
     member.isUp && member.session ? h('p', { class: 'aside' }, `session ${member.session.incarnation}`,
-      member.name === status.member ? [', lease ', h('span', { class: 'figures' }, `${(leaseMs / 1000).toFixed(1)} s`)] : null) : null),
+      member.name === status.member ? ticking(', lease ', h('span', { class: 'figures' }, `${(leaseMs / 1000).toFixed(1)} s`)) : null) : null),
   h('td', { class: 'state' },
     stateBadge(member),
     member.unfit ? h('p', { class: 'aside' }, bdi(member.unfit)) : null,

@@ -39,7 +39,7 @@ function link(from, to, isUp) {
 function card(member, centre, top, status, isCoordinator, lease) {
   const left = centre - CARD.width / 2;
   const text = (y, className, content) => s('text', { x: left + 12, y: top + y, class: className }, content);
-  return s('g', { class: `card${member.isUp === false ? ' down' : ''}${member.leaderships > 0 ? ' leads' : ''}` },
+  return s('g', { 'aria-hidden': 'true', class: `card${member.isUp === false ? ' down' : ''}${member.leaderships > 0 ? ' leads' : ''}` },
     s('rect', { class: 'body', x: left, y: top, width: CARD.width, height: CARD.height, rx: 10 }),
     s('rect', { class: `member-${status.members.indexOf(member) % 7}`, x: left + 12, y: top + 8, width: 4, height: 14, rx: 1 }),
     s('text', { x: left + 22, y: top + 20, class: 'name' }, short(member.name, 12)),

@@ -1,12 +1,11 @@
 // The table of elections, its filters and its pages.
 
-import { h, bdi } from './dom.js';
+import { h, bdi, ticking } from './dom.js';
 import { commandButton, electionDetails, settingsOf } from './elections.js';
 import { displayName } from './keys.js';
 import { mayOperate, mayOperateAny, seesAll } from './permissions.js';
 import { nextStepButton } from './requests.js';
 import { sparkline } from './times.js';
-import { meter } from './totals.js';
 import { count, figure, lasting, sentence, timeOf } from './words.js';
 
 const COLUMNS = ['Election', 'State', 'Leader', 'Term', 'Duration', 'Policy', 'Timeline'];
@@ -53,7 +52,7 @@ function electionRows(row, status, { isOpen, selection, times }, canSelect) {
       cell('state', stateBadge(stateOf(row))),
       cell('leader', leaderOf(row, status.outage)),
       h('td', { class: 'term', title: `Term ${row.term}` }, figure(row.term)),
-      cell('duration', status.outage ? '–' : h('time', { datetime: row.since, title: `Since ${timeOf(row.since)}` }, lasting(row.since))),
+      cell('duration', status.outage ? '–' : h('time', { datetime: row.since, title: `Since ${timeOf(row.since)}` }, ticking(lasting(row.since)), hidden(`since ${timeOf(row.since)}`))),
       cell('policy', [bdi(row.policy.name), row.isPolicySetByOperator ? overrideMark('override') : null]),
       cell('timeline', sparkline(row, times)),
       cell('action', status.outage ? null : actionOf(row))),
@@ -100,7 +99,7 @@ function setRows(set, { outage }) {
         h('strong', null, `${figure(led)} of ${figure(elections)} led`),
         leaders.length > 0 ? ['; ', bdi(leaders.slice(0, MAX_LEADERS).join(', ')), more] : null),
       cell('policy', [policyOfSet(set), set.policyOverrides > 0 ? overrideMark(count(set.policyOverrides, 'override')) : null]),
-      cell('timeline', meter(led, elections)),
+      cell('timeline'),
       cell('action', h('button', { type: 'button', disabled: Boolean(outage) || !mayOperateAny(), 'data-do': 'set-commands', 'data-name': set.name, 'aria-label': `Commands for ${set.name}` }, 'Commands …'))));
 }
 

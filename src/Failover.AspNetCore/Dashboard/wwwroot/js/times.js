@@ -5,6 +5,7 @@ import { displayName } from './keys.js';
 import { causeOf, count, duration, timeOf } from './words.js';
 
 const MIN_SPAN = 0.4;
+const MIN_VACANCY_PX = 4;
 const MIN_WINDOW_MS = 10_000;
 const MAX_OUTAGES = 32;
 const CHARACTER_WIDTH = 7.2;
@@ -91,16 +92,23 @@ function chart(kind, { name }, spans, content) {
   const current = spans.find(span => span.isCurrent);
   const description = `Timeline of ${displayName(name)}: ${count(spans.filter(span => span.leader).length, 'leadership')}, `
     + `${count(spans.filter(span => span.why).length, 'vacancy', 'vacancies')}; ${current?.leader ? `${current.leader} leads now` : 'no leader now'}`;
-  return s('svg', { class: kind, role: 'img', 'aria-label': description }, s('rect', { class: 'time-back', width: '100%', height: '100%' }), content);
+  return s('svg', { class: kind, role: 'img', 'aria-label': description }, s('rect', { class: 'time-back', width: '100%', height: '100%' }), s('g', { 'aria-hidden': 'true' }, content));
 }
 
 function bar(span, x, leaderClass) {
-  const width = Math.max(MIN_SPAN, x(span.to) - x(span.from));
+  const width = Math.max(span.why ? 0 : MIN_SPAN, x(span.to) - x(span.from));
   const length = duration(span.to - span.from);
   const title = span.leader ? `${span.leader}, term ${span.term}: from ${timeOf(span.from)} for ${length}`
     : span.isUnknown ? 'Unknown: the majority was lost during this time' : `No leader for ${length}: ${span.why}`;
-  return s('rect', { class: span.leader ? leaderClass : span.isUnknown ? 'unknown' : 'gap', x: `${Math.min(x(span.from), 100 - width)}%`, width: `${width}%`, height: '100%' },
+  const rect = s('rect', { class: span.leader ? leaderClass : span.isUnknown ? 'unknown' : 'gap', x: `${Math.min(x(span.from), 100 - width)}%`, width: `${width}%`, height: '100%' },
     s('title', null, title));
+  return span.why ? [vacancyMark(x(span.from) + width / 2, title), rect] : rect;
+}
+
+/** A mark of a fixed width, which a longer vacancy covers. It is shifted in proportion to its position, so that it fits at both ends. */
+function vacancyMark(percent, title) {
+  const transform = `translate(${(-MIN_VACANCY_PX * percent) / 100})`;
+  return s('rect', { class: 'gap-mark', x: `${percent}%`, width: MIN_VACANCY_PX, height: '100%', transform }, s('title', null, title));
 }
 
 function label(span, x, width) {

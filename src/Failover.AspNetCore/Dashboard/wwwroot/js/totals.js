@@ -73,6 +73,6 @@ const tile = (key, label, kind, value, note, graphic) => h('li', { id: `total-${
   h('span', { class: 'label' }, label), ' ', h('strong', { class: 'value' }, value), ' ', h('span', { class: 'note' }, note), graphic);
 
 /** A bar for the share of elections that have a leader. */
-export const meter = (led, all) => s('svg', { class: 'meter', 'aria-hidden': 'true' },
+const meter = (led, all) => s('svg', { class: 'meter', 'aria-hidden': 'true' },
   s('rect', { class: led < all ? 'missing' : 'time-back', width: '100%', height: '100%' }),
   s('rect', { class: 'led', width: `${all > 0 ? (100 * led) / all : 0}%`, height: '100%' }));
