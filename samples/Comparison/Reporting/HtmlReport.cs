@@ -23,20 +23,20 @@ internal static class HtmlReport
         body.Append("<div class=\"choose\"><div>")
             .Append(YearControls.Write(report))
             .Append("</div><div id=\"year\">")
-            .Append(Legend(report, $"<span><span class=\"key delay\"></span>{Report.DelayTitle}</span>"))
+            .Append(Legend(report, LineKey("delay", Report.DelayTitle)))
             .Append(YearPlot(report))
             .Append("</div></div>");
         body.Append("<p>").Append(Encode(report.Verdict())).Append("</p>");
         body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p>");
         body.Append("<h2>Measured in this run</h2>");
         body.Append("<p>The same faults are injected at the same time into clusters of three real processes under the same load.</p>");
-        body.Append(Table(ReportTables.Measured(report)));
+        body.Append(Table("Measurements", ReportTables.Measured(report)));
         body.Append(report.Violations.Any()
             ? $"<ul class=\"bad\">{string.Concat(report.Violations.Select(violation => $"<li>{Encode(violation)}</li>"))}</ul>"
             : "<p class=\"good\">All checks passed (one leader at a time, increasing terms, no lost or duplicate results) " +
                 "in every scenario and mode.</p>");
         body.Append("<h2>Tasks completed per second in each scenario</h2>")
-            .Append(Legend(report, "<span><span class=\"key fault\"></span>Fault active</span>"));
+            .Append(Legend(report, Key("<rect class=\"band fault\" width=\"42\" height=\"12\"/>", "Fault active")));
         foreach (var outcome in report.Outcomes)
         {
             body.Append("<figure><figcaption><b>")
@@ -48,8 +48,9 @@ internal static class HtmlReport
                 .Append("</figure>");
         }
 
-        body.Append("<h2>Assumptions <small>parameters of the script</small></h2>").Append(Table(ReportTables.Parameters(report)));
-        body.Append("<h2>Yearly projection <small>computed</small></h2>").Append(Table(ReportTables.Yearly(report)));
+        body.Append("<h2>Assumptions <small>parameters of the script</small></h2>")
+            .Append(Table("Assumptions", ReportTables.Parameters(report)));
+        body.Append("<h2>Yearly projection <small>computed</small></h2>").Append(Table("Yearly projection", ReportTables.Yearly(report)));
         body.Append("<footer>")
             .Append(report.Command is { } command ? $"<code>{Encode(command)}</code><br>" : "")
             .Append("Seed ")
@@ -131,13 +132,19 @@ internal static class HtmlReport
 
     private static string Legend(Report report, string more = "")
     {
-        var keys = report.Modes.Select(mode => $"<span><span class=\"key {mode.Key}\"></span>{Encode(mode.Title)}</span>");
+        var keys = report.Modes.Select(mode => LineKey(mode.Key, mode.Title));
         return $"<p class=\"legend\">{string.Concat(keys)}{more}</p>";
     }
 
-    private static string Table(ReportTable table)
+    private static string LineKey(string style, string title) => Key($"<path class=\"line {style}\" d=\"M0 6h42\"/>", title);
+
+    /// <summary>Draws a legend's entry with the styles of the plot, so that it shows a line's pattern as well as its color.</summary>
+    private static string Key(string shape, string title) =>
+        $"<span><svg class=\"key\" viewBox=\"0 0 42 12\" aria-hidden=\"true\">{shape}</svg>{Encode(title)}</span>";
+
+    private static string Table(string name, ReportTable table)
     {
-        var text = new StringBuilder("<div class=\"scroll\"><table><thead><tr>");
+        var text = new StringBuilder($"<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"{name}\"><table><thead><tr>");
         text.AppendJoin("", table.Head.Select(cell => $"<th>{Encode(cell)}</th>")).Append("</tr></thead><tbody>");
         foreach (var row in table.Rows)
         {
@@ -150,7 +157,7 @@ internal static class HtmlReport
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
     private const string Style = """
-        :root{font-size:clamp(16px,min(1.25vw,2vh),40px);color-scheme:light dark;
+        :root{font-size:clamp(16px,min(1.25vw,2vh),22px);color-scheme:light dark;
           --ink:#1a2230;--soft:#5b6678;--line:#d9dee6;--paper:#fff;
           --automatic:#2563eb;--approval:#c2410c;--limits:#0f766e;--delay:#7e22ce;--bad:#b91c1c}
         @media(prefers-color-scheme:dark){:root{--ink:#e6e9ef;--soft:#9aa5b5;--line:#333c4a;--paper:#12161d;
@@ -167,7 +174,9 @@ internal static class HtmlReport
         .policy{display:grid;grid-template-columns:minmax(0,1fr) 5.5rem;gap:0 1rem;align-items:center;padding:.3rem 0;line-height:1.3}
         .policy b{display:block;color:var(--c);font-size:1.25rem}.policy p:first-child{grid-column:1/-1}
         .bar{display:flex;height:1.8rem}.minutes{color:var(--c);font-size:1.7rem;font-weight:700;text-align:right}
-        .bar i{background:var(--c)}.mistakes{opacity:.35}.caption .key{--c:var(--soft);height:.8rem;margin-bottom:0}
+        .downtime,.mistakes{forced-color-adjust:none;-webkit-print-color-adjust:exact;print-color-adjust:exact}
+        .downtime{background:var(--c)}.caption .key{--c:var(--soft);width:1.4rem}
+        .mistakes{background:repeating-linear-gradient(135deg,var(--c) 0 2px,var(--paper) 2px 6px);box-shadow:inset 0 0 0 1px var(--c)}
         @media(min-width:56rem){.policy{grid-template-columns:37rem minmax(0,1fr) 5.5rem}.policy p:first-child{grid-column:auto}}
         #ask #pays{font-size:1.45rem;font-weight:700;line-height:1.3;border-left:4px solid var(--ink);padding-left:.8rem;margin:.9rem 0}
         summary{cursor:pointer;font-weight:600}a{color:inherit}
@@ -181,16 +190,18 @@ internal static class HtmlReport
         th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid var(--line);white-space:nowrap}
         th{color:var(--soft);font-weight:500;white-space:normal;vertical-align:bottom;line-height:1.25}
         svg{width:100%;height:auto;display:block}.line{fill:none;stroke-width:2.2;stroke-linejoin:round}
-        .automatic{stroke:var(--automatic);--c:var(--automatic)}.approval{stroke:var(--approval);--c:var(--approval)}
-        .limits{stroke:var(--limits);--c:var(--limits);stroke-dasharray:6 4}.delay{stroke:var(--delay);--c:var(--delay)}
+        .automatic{stroke:var(--automatic);--c:var(--automatic)}.approval{stroke:var(--approval);--c:var(--approval);stroke-dasharray:12 3}
+        .limits{stroke:var(--limits);--c:var(--limits);stroke-dasharray:8 4 2 4}
+        .delay{stroke:var(--delay);--c:var(--delay);stroke-dasharray:2 3}
         .grid,.tick{stroke:var(--line)}.label{fill:var(--soft);font-size:12px}.mark{stroke:var(--ink);stroke-dasharray:3 3}
         .answer{stroke:var(--ink);stroke-width:2;opacity:.6}
         .marktext{fill:var(--ink);font-size:12px;paint-order:stroke;stroke:var(--paper);stroke-width:4px}
-        .band.fault{fill:#dc2626;opacity:.1}.key.fault{height:.9rem;background:#dc262633;vertical-align:-.25rem}
-        .key{display:inline-block;width:1.4rem;height:.25rem;background:var(--c);margin:0 .4rem .2rem 0}
+        .band.fault{fill:#dc2626;fill-opacity:.1;stroke:var(--soft);stroke-width:.5}
+        .key{display:inline-block;width:2.8rem;height:.8rem;margin-right:.4rem}
         .legend>span{display:inline-block;margin-right:1rem}
         @media(max-width:30rem){.label,.marktext{font-size:17px}.price{display:block}.price label{display:block}
           .price input{width:calc(100% - 5rem);vertical-align:middle}.slider{flex-wrap:wrap;row-gap:0}.slider label{width:100%}}
+        @media print{table{font-size:.7rem}td{white-space:normal}figure,#year{break-inside:avoid}}
         figure{margin:1rem 0}figcaption{font-size:.9rem;color:var(--soft)}figcaption b{color:var(--ink)}
         footer{color:var(--soft);margin-top:2rem;font-size:.85rem}
         """;

@@ -19,7 +19,7 @@ internal static class YearControls
         <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Choose the downtime that
         would be just as bad.</p>
         <p class="slider"><label for="price">Cost of one false promotion</label>
-        <input type="range" id="price" min="0" max="100" step="1"><output class="price-words">0 s</output></p>
+        <input type="range" id="price" min="0" max="100" step="1"><output aria-live="off" class="price-words">0 s</output></p>
         <p class="slider"><label for="reaction">Operator reaction time, day and night</label>
         <input type="range" id="reaction" min="0" max="100" step="1">{Reaction()}</p>
         <p class="caption"><b>Minutes lost per year</b><span><span class="key downtime"></span>Without a leader</span>
@@ -74,15 +74,17 @@ internal static class YearControls
         <p class="bar"><i class="downtime"></i><i class="mistakes"></i></p><p class="minutes"></p></div>
         """;
 
-    private static string Reaction() => $"<output class=\"reaction-words\">{Words.Time(Report.ReactionSeconds)}</output>";
+    private static string Reaction() =>
+        $"<output aria-live=\"off\" class=\"reaction-words\">{Words.Time(Report.ReactionSeconds)}</output>";
 
-    private static string Delay(Report report) => $"<output class=\"delay-words\">{Words.Time(report.Script.Year.DelaySeconds)}</output>";
+    private static string Delay(Report report) =>
+        $"<output aria-live=\"off\" class=\"delay-words\">{Words.Time(report.Script.Year.DelaySeconds)}</output>";
 
     private static string FreezeSlider(Report report) => report.FreezeChoices is [var first, _, ..] choices
         ? $"""
             <label for="freeze">Freeze duration</label>
             <input type="range" id="freeze" min="0" max="{choices.Count - 1}" step="1" value="0">
-            <output id="freeze-words">{first.Length}</output>
+            <output aria-live="off" id="freeze-words">{first.Length}</output>
             """
         : "";
 

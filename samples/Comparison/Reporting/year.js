@@ -3,7 +3,7 @@
 const SVG = 'http://www.w3.org/2000/svg';
 const LEFT = 56, RIGHT = 706, TOP = 16, BOTTOM = 256, LINES = 4, MOST_PRICE = 3600, MOST_REACTION = 14400;
 const $ = id => document.getElementById(id);
-const plot = document.querySelector('#year svg');
+const plot = document.querySelector('#year > svg');
 const { reactions, freezes, tie } = figures;
 let modes, automatic, approval;
 
@@ -91,11 +91,22 @@ function drawBars(price, reaction, delay) {
   }
 }
 
+// A screen reader would otherwise speak the slider's position, which is not its value.
+function describeSlider(slider, text) {
+  const [number, symbol] = text.split(' ');
+  const unit = { s: 'second', min: 'minute', h: 'hour' }[symbol];
+  slider.setAttribute('aria-valuetext', unit ? `${number} ${unit}${number === '1' ? '' : 's'}` : text);
+}
+
 // There is no verdict until the reader has chosen a cost.
 function show({ price, reaction, delay }, hasVerdict = true) {
-  for (const [name, value] of Object.entries({ price, reaction, delay }))
+  for (const [name, value] of Object.entries({ price, reaction, delay })) {
+    describeSlider($(name), words(value));
     for (const output of document.querySelectorAll(`.${name}-words`)) output.textContent = words(value);
-  if (hasVerdict) $('pays').textContent = verdictOf(price, reaction, delay);
+  }
+  if ($('freeze')) describeSlider($('freeze'), $('freeze-words').textContent);
+  const verdict = verdictOf(price, reaction, delay);
+  if (hasVerdict && $('pays').textContent !== verdict) $('pays').textContent = verdict;
   drawBars(price, reaction, delay);
   draw(price, reaction, delay);
 }

@@ -31,7 +31,8 @@ internal static class ClassTable
     /// <summary>Returns a table with a row for each experiment.</summary>
     public static string Write(IReadOnlyList<ClassResult> rows) => rows.Count == 0
         ? ""
-        : "<section id=\"today\"><h2>Today's experiments <small>time without a leader</small></h2><div class=\"scroll\"><table>" +
+        : "<section id=\"today\"><h2>Today's experiments <small>time without a leader</small></h2>" +
+            "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Today's experiments\"><table>" +
             "<thead><tr><th>Experiment</th><th>The class</th><th>Automatic promotion</th><th>Votes</th></tr></thead>" +
             $"<tbody>{string.Concat(rows.Where(row => !row.Result.IsSecret).Select(Row))}</tbody></table></div></section>";
 

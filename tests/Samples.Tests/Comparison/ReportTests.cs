@@ -60,6 +60,20 @@ public sealed partial class ReportTests
         Assert.Contains(PageFiles.Read("report/year.js").ReplaceLineEndings(), sample, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("(?s)<style>.*?</style>")]
+    [InlineData("<p class=\"legend\">.*?</p>")]
+    [InlineData("<div class=\"scroll\".*?>")]
+    public void The_sample_report_has_the_current_styles_legends_and_table_regions(string pattern)
+    {
+        var current = Find(HtmlReport.Write(Report));
+
+        Assert.NotEmpty(current);
+        Assert.Equal(current, Find(PageFiles.Read("report/finished.html")));
+
+        string[] Find(string html) => [.. Regex.Matches(html.ReplaceLineEndings(), pattern).Select(match => match.Value)];
+    }
+
     [Fact]
     public void The_reader_selects_the_freeze_duration()
     {
@@ -113,7 +127,7 @@ public sealed partial class ReportTests
     [Fact]
     public void Lines_are_clipped_at_the_top_and_the_axis_has_round_numbers()
     {
-        var plot = HtmlReport.Write(Report).Split("<svg")[1];
+        var plot = HtmlReport.Write(Report).Split("<svg viewBox")[1];
         var heights = Points().Matches(plot).SelectMany(match => match.Groups[1].Value.Split(' ')).Select(point => double.Parse(point.Split(',')[1], CultureInfo.InvariantCulture)).ToArray();
 
         Assert.NotEmpty(heights);
