@@ -1,6 +1,6 @@
 // Finds text on the lesson's page that overlaps other text or a plot, or that is cut off. Returns one sentence per problem.
 () => {
-  const TOLERANCE = 1, NARROW = 800;
+  const TOLERANCE = 1, NARROW = 1000;
   const problems = [];
   const isShown = element => element.checkVisibility({ checkVisibilityCSS: true });
   const overlap = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > TOLERANCE
@@ -13,7 +13,7 @@
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const node = walker.currentNode, element = node.parentElement, text = node.data.trim();
-    if (!text || element.closest('title, option') || !isShown(element)) continue;
+    if (!text || element.closest('title, option, #announcer') || !isShown(element)) continue;
     const range = document.createRange();
     range.selectNodeContents(node);
     const half = .45 * parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().d ?? 1);

@@ -36,7 +36,6 @@ export function loadControls() {
   }
   $('more').addEventListener('change', () => {
     if ($('more').value) select($('more').value);
-    $('more').value = '';
   });
   $('run').addEventListener('click', event => {
     // The second click of a double click would end the fault that the first one started.
@@ -55,6 +54,9 @@ export function showControls({ playing, waitsFor, obstacle, question }, { fault,
   for (const button of $('faults').children) button.setAttribute('aria-current', button.textContent === fault.label);
   for (const button of $('variants').children) button.setAttribute('aria-current', button.value === fault.key);
   $('more').setAttribute('aria-current', !fault.isInLesson);
+
+  // The arrow keys continue from the selected option, so the list shows its name again only after it has lost the focus.
+  if ($('more').value && document.activeElement !== $('more')) $('more').value = '';
   for (const control of [...$('faults').children, ...$('variants').children, $('more'), $('over'), ...$('seconds').children]) control.disabled = isLocked;
   $('seconds').hidden = !fault.hasChoice;
   $('variants').hidden = !fault.variant;

@@ -1,4 +1,5 @@
 // One lane per cluster: its state, its plot, and the prediction or result of the current experiment.
+import { markTicking } from './accessibility.js';
 import { draw, drawAxis, element, scaleOf } from './plot.js';
 import { figureOf, notesOf } from './results.js';
 import { $, group, guessNames, make, replace, say, seconds } from './words.js';
@@ -70,6 +71,7 @@ function showResult(lane, column, { result }, { question, phones }) {
   const counts = question.guesses[column.mode];
   const shown = result ? column.countdown ? 'countdown' : 'result' : phones?.present || counts.some(Boolean) ? 'guesses' : 'predict';
   for (const part of lane.querySelector('.outcome').children) part.hidden = part.className !== shown;
+  markTicking(lane.querySelector('.outcome'), !!result && !result.conclusion);
   if (shown === 'guesses') replace(lane.querySelector('.guesses'), guessesOf(counts));
   if (shown === 'countdown') showCountdown(lane.querySelector('.countdown'), column.countdown);
   const figures = result?.modes.find(({ mode }) => mode === column.mode);

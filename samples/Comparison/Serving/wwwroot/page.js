@@ -1,5 +1,7 @@
 // Renders each snapshot that the server sends.
+import { announce, keepFocus, markTicking } from './accessibility.js';
 import { loadControls, showControls } from './controls.js';
+import { questionOf, summaryOf } from './evidence.js';
 import { showLanes } from './lanes.js';
 import { faults, focusOf, showLesson } from './lesson.js';
 import { offerReplay } from './replay.js';
@@ -48,6 +50,7 @@ function showState(isSecret) {
   say($('state'), warning || (isSecret || snapshot.waitsFor || obstacle ? '' : totalsOf(snapshot)));
   say($('obstacle'), obstacle);
   $('state').classList.toggle('bad', !!warning);
+  markTicking($('state'), !warning);
   $('tabs').firstElementChild.classList.toggle('waiting', isWaiting);
 }
 
@@ -63,8 +66,20 @@ function showPhones({ address, code, present, medianSeconds }) {
   ]);
 }
 
-function render() {
-  if (!snapshot) return;
+/** The tally is omitted, because in a full room it changes faster than a screen reader speaks. */
+function announcementsOf({ title, leader, term, isCovered, request, seat, tally }, isSecret) {
+  if (isCovered || !term) return [];
+  const state = leader ? `${title}: ${leader} leads.` : `${title}: no leader.`;
+  if (!request) return [state, seat && `${title}: all candidates were rejected, so promote a member.`];
+  return [
+    state,
+    `${title}: a request is open. ${questionOf(request)}`,
+    summaryOf(request, isSecret),
+    tally?.isTie && `${title}: the class is tied, so the teacher decides.`,
+  ];
+}
+
+function showSnapshot() {
   const focus = focusOf(snapshot), isSecret = !!snapshot.results.at(-1)?.isSecret;
   document.body.dataset.lanes = snapshot.columns.length;
   for (const column of snapshot.columns) {
@@ -79,6 +94,11 @@ function render() {
   showResults(snapshot);
   showLog(snapshot, isSecret);
   showLanes(snapshot, focus);
+  announce([$('question').textContent, ...snapshot.columns.flatMap(column => announcementsOf(column, isSecret))]);
+}
+
+function render() {
+  if (snapshot) keepFocus($('question'), showSnapshot);
 }
 
 faults.push(...await (await fetch('faults')).json());
@@ -88,6 +108,7 @@ loadControls();
 addEventListener('click', event => { if (event.target.closest('button')) render(); });
 addEventListener('change', render);
 addEventListener('resize', render);
+matchMedia('print').addEventListener('change', render);
 
 const events = new EventSource('events');
 events.onmessage = message => {

@@ -1,4 +1,5 @@
 // A phone shows the open promotion requests, and lets its owner vote on them.
+import { announce, keepFocus } from './accessibility.js';
 import { evidenceOf, questionOf, summaryOf } from './evidence.js';
 import { showPrediction } from './predict.js';
 import { $, count, describeTally, group, make, post, replace, say, seconds } from './words.js';
@@ -51,11 +52,23 @@ function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, i
     make('p', describeVote(own)));
 }
 
+/** Counts are omitted, because in a full room they change faster than a screen reader speaks. */
+function announcementsOf({ lesson, own }) {
+  if (!lesson.columns.some(column => column.request)) return [lesson.isOpen ? `${lesson.title}. Predict: ${lesson.asks}` : lesson.conclusion];
+  return lesson.columns.flatMap(({ title, request }, index) => {
+    if (!request) return [];
+    if (!request.candidate) return [`${title}: there is no candidate to vote on.`];
+    const { vote } = own.columns[index];
+    return [`${title}: a vote is open. ${questionOf(request)}`, summaryOf(request, lesson.isSecret), vote && `${title}: ${describeVote(vote)}`];
+  });
+}
+
 function show({ lesson, own: answers }, phone) {
   const { columns, present, isSecret } = lesson, isAsked = columns.some(column => column.request);
   showPrediction(isAsked ? null : lesson, answers, phone);
   replace($('outcomes'), isAsked ? [] : columns.flatMap((column, index) => column.last ? [outcomeOf(column, answers.columns[index].vote)] : []));
-  say($('state'), isAsked ? '' : `${count(present, 'phone')} connected.`);
+  say($('state'), '');
+  say($('present'), isAsked ? '' : `${count(present, 'phone')} connected.`);
   for (const [index, column] of columns.entries()) {
     const question = questions.get(column.mode) ?? create(column, phone);
     const { request, tally } = column, { vote: own, hasVotedOnRequest } = answers.columns[index];
@@ -77,10 +90,15 @@ function show({ lesson, own: answers }, phone) {
 }
 
 function listen(phone) {
-  $('join').hidden = true;
+  keepFocus($('heading'), () => { $('join').hidden = true; });
   const events = new EventSource(`events?phone=${encodeURIComponent(phone)}`);
-  events.onmessage = message => show(JSON.parse(message.data), phone);
+  events.onmessage = message => {
+    const state = JSON.parse(message.data);
+    keepFocus($('heading'), () => show(state, phone));
+    announce(announcementsOf(state));
+  };
   events.onerror = () => {
+    say($('present'), '');
     if (events.readyState !== EventSource.CLOSED) {
       say($('state'), 'The lesson’s server does not respond. Reconnecting …');
       return;
@@ -92,7 +110,9 @@ function listen(phone) {
     $('questions').replaceChildren();
     replace($('outcomes'), []);
     showPrediction(null);
+    announce([]);
     $('join').hidden = false;
+    $('code').focus();
     say($('state'), 'Join again with the code on the projector.');
   };
 }

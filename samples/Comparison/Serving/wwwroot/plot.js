@@ -114,8 +114,12 @@ export function draw(svg, timeline, axis, max, showsRaft) {
   for (const { ago, approves, waits } of timeline.votes.filter(vote => isShown(vote.ago)).sort((one, other) => other.ago - one.ago)) {
     if (xAgo(ago) < free) continue;
     free = xAgo(ago) + .8 * em;
-    drawn.push(element('circle', { class: `vote ${approves ? 'approves' : waits ? 'waits' : 'rejects'}`, cx: xAgo(ago), cy: bottom - .5 * em, r: .4 * em }));
+    const square = { x: xAgo(ago) - .4 * em, y: bottom - .9 * em, width: .8 * em, height: .8 * em };
+    drawn.push(element('rect', { class: `vote ${approves ? 'approves' : waits ? 'waits' : 'rejects'}`, ...square, rx: approves || waits ? .4 * em : 0 }));
   }
+
+  // Firefox would report every redrawn shape to a screen reader, although the plot is one image.
+  for (const shape of drawn) shape.setAttribute('aria-hidden', 'true');
   replace(svg, drawn);
 }
 

@@ -1,15 +1,15 @@
 // Lets a phone predict the next experiment, and afterwards shows its prediction beside the outcome.
 import { $, group, guessNames, make, post, replace, say, seconds } from './words.js';
 
-function choicesOf({ mode, title }, guess) {
+function choicesOf({ mode, title }) {
   const buttons = guessNames.map((name, index) =>
-    Object.assign(make('button', name), { type: 'button', name: mode, value: index, ariaPressed: String(index === guess) }));
+    Object.assign(make('button', name), { type: 'button', name: mode, value: index }));
   return group('fieldset', 'guess', make('legend', title), ...buttons);
 }
 
-function yesOrNoOf(isYes) {
+function yesOrNoOf() {
   const buttons = [true, false].map(value =>
-    Object.assign(make('button', value ? 'Yes' : 'No'), { type: 'button', name: 'answer', value, ariaPressed: String(value === isYes) }));
+    Object.assign(make('button', value ? 'Yes' : 'No'), { type: 'button', name: 'answer', value }));
   return Object.assign(group('fieldset', 'guess', ...buttons), { ariaLabel: 'Your answer' });
 }
 
@@ -26,13 +26,22 @@ function outcomeOf({ isYesOrNo, conclusion, columns }, own) {
 function cardOf(lesson, own) {
   const { isOpen, title, setup, asks, isYesOrNo, columns } = lesson;
   const content = !isOpen ? outcomeOf(lesson, own)
-    : [make('p', setup), ...isYesOrNo ? [yesOrNoOf(own.isYes)] : columns.map((column, index) => choicesOf(column, own.columns[index].guess))];
+    : [make('p', setup), ...isYesOrNo ? [yesOrNoOf()] : columns.map(choicesOf)];
   return group('article', '', make('p', title, 'asks'), make('h2', asks), ...content);
+}
+
+/** Marks the chosen buttons in place, because a new card would lose the focus. */
+function markChoices(lesson, own) {
+  $('prediction').querySelectorAll('.guess').forEach((choices, index) => {
+    const chosen = String(lesson.isYesOrNo ? own.isYes : own.columns[index].guess);
+    for (const button of choices.elements) button.setAttribute('aria-pressed', button.value === chosen);
+  });
 }
 
 /** Shows the projector's experiment. Shows nothing if the lesson is null. */
 export function showPrediction(lesson, own, phone) {
   replace($('prediction'), lesson ? [cardOf(lesson, own)] : []);
+  markChoices(lesson, own);
   $('prediction').onclick = async ({ target }) => {
     if (!target.matches('button')) return;
     const choice = lesson.isYesOrNo ? { isYes: target.value === 'true' } : { mode: target.name, guess: Number(target.value) };

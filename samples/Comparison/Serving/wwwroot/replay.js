@@ -69,7 +69,9 @@ function show(number, isPlaying) {
   replace($('raft-fact'), raftOf(frame));
   replace($('vote-fact'), votesOf(frame));
   replace($('application-fact'), [make('p', 'Application', 'name'), make('p', frame.leader ? `${frame.leader} leads and keeps working` : 'No leader, so no work')]);
+  const focusedStep = $('phases').querySelector(':focus');
   replace($('phases'), phasesOf(frames));
+  if (focusedStep) $('phases').querySelector(`[value="${focusedStep.value}"]`).focus();
   for (const button of $('replay-clusters').children) button.setAttribute('aria-current', button.value === shown.mode);
   $('cluster').parentElement.className = `scene ${shown.mode}`;
   say($('play'), isLast ? 'Play again' : timer === null ? 'Play' : 'Pause');
