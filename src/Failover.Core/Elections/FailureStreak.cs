@@ -49,8 +49,9 @@ internal sealed class FailureStreak(TimeSpan limit)
             return !term.IsFailure && IsRepeated && term.Duration >= TimeToLast;
         }
 
-        // A job on a timer fails after about the same time in every term, unlike a stray exception after an outage.
-        var repeatsLastFailure = term.IsServiceFailure && term.Duration < limit && term.Duration <= 2 * _last.Duration;
+        // A job on a timer fails after about the same time in every term, unlike a service with stray exceptions.
+        var difference = (term.Duration - _last.Duration).Duration();
+        var repeatsLastFailure = term.IsServiceFailure && term.Duration < limit && difference <= term.Duration / 10;
         return !repeatsLastFailure;
     }
 }

@@ -80,19 +80,46 @@ public sealed class FailureHistoryTests
 
     [Theory]
     [InlineData(true, 300, 300, 300)]
-    [InlineData(true, 2_700, 5_399, 5_399)]
+    [InlineData(true, 5_399, 5_399, 5_399)]
     [InlineData(false, 5_400, 5_400, 5_400)]
-    [InlineData(true, 300, 600, 1_200)]
-    [InlineData(false, 300, 600, 1_201)]
+    [InlineData(true, 900, 900, 1_000)]
+    [InlineData(false, 900, 900, 1_001)]
+    [InlineData(true, 1_100, 1_100, 1_000)]
+    [InlineData(false, 1_100, 1_100, 999)]
+    [InlineData(true, 86_400, 300, 302, 301)] // A job that breaks during a long term is reported at its fourth failure.
+    [InlineData(true, 86_400, 3_600, 3_630, 3_610)]
+    [InlineData(false, 36_000, 3_000, 4_200)] // Stray exceptions.
     [InlineData(false, 0, 0, 3_600)] // An exception an hour after an outage.
     [InlineData(false, 86_400, 3_600, 1, 1)] // An outage an hour after an exception.
-    [InlineData(true, 86_400, 3_600, 20)]
-    public void A_slow_failure_counts_if_the_preceding_failed_term_lasted_half_as_long(bool opens, params int[] seconds)
+    [InlineData(false, 86_400, 3_600, 20)]
+    [InlineData(true, 3_600, 3_600, 20)]
+    public void A_slow_failure_counts_if_the_preceding_failed_term_differs_by_at_most_a_tenth(bool opens, params int[] seconds)
     {
         FailWithoutPause(seconds);
 
         Assert.Equal(opens, ReadSlowJob() is not null);
         Assert.Null(Read());
+    }
+
+    [Fact]
+    public void A_year_of_twelve_random_exceptions_a_day_opens_fewer_than_three_incidents_a_month()
+    {
+        var random = new Random(1);
+        var meanInterval = TimeSpan.FromDays(1) / 12;
+        var incidents = 0;
+        FailureIncident? open = null;
+        while (_builder.Now < At.AddYears(1))
+        {
+            // Independent exceptions have exponentially distributed intervals.
+            _builder.Lead("a").Now += meanInterval * -Math.Log(1 - random.NextDouble());
+            var before = ReadSlowJob(open);
+            _builder.Apply(new Command.Vacate("e", _builder.Term(), VacancyCause.ServiceFailed, null, 0));
+            open = ReadSlowJob(before);
+            incidents += before is null && open is not null ? 1 : 0;
+        }
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"{_builder.Term()} exceptions opened {incidents} incidents.");
+        Assert.InRange(incidents, 1, (3 * 12) - 1);
     }
 
     [Theory]
@@ -219,8 +246,8 @@ public sealed class FailureHistoryTests
     private FailureIncident? Read(FailureIncident? earlier = null) =>
         FailureHistory.FindIncident(_builder.Election, _builder.Now, FailureHistory.ShortTerm, earlier);
 
-    private FailureIncident? ReadSlowJob() =>
-        FailureHistory.FindIncident(_builder.Election, _builder.Now, FailureHistory.SlowJobTerm, earlier: null);
+    private FailureIncident? ReadSlowJob(FailureIncident? earlier = null) =>
+        FailureHistory.FindIncident(_builder.Election, _builder.Now, FailureHistory.SlowJobTerm, earlier);
 
     /// <summary>Each term begins when the previous one fails, as with many replicas or without a quarantine.</summary>
     private void FailWithoutPause(params int[] seconds) => Array.ForEach(seconds, duration => _builder.RunTerm("a", duration));

@@ -54,6 +54,17 @@ internal sealed record MonthSituation(string Name, bool IsIncident, Action<WorkC
         }),
         new("one crash", IsIncident: false, cluster => cluster.CrashLeader()),
         new("exception once a day", IsIncident: false, cluster => Repeat(cluster, times: 30, 24 * Hour, _ => cluster.Throw())),
+        new("three stray exceptions", IsIncident: false, cluster =>
+        {
+            cluster.Throw();
+            cluster.Wait(50 * Minute);
+            cluster.Throw();
+            cluster.Wait(70 * Minute);
+            cluster.Throw();
+        })
+        {
+            Cases = [.. CasesOf(WorkloadKind.Election)],
+        },
         new("60 partitions throw once an hour", IsIncident: false, ThrowHourly)
         {
             Cases = [.. CasesOf(WorkloadKind.PartitionSet).Select(one => one with { Partitions = 60 })],
