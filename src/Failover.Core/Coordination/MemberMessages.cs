@@ -31,7 +31,7 @@ internal static class MemberMessages
                 foreach (var election in leave.Elections)
                 {
                     term.Groups.Leave(link.Id, election);
-                    term.Candidates.ForgetPosition(election, link.Id.Member);
+                    term.Candidates.ForgetPosition(election, link);
                 }
 
                 return true;
@@ -46,7 +46,7 @@ internal static class MemberMessages
                 term.Releases.Released(link.Id, released);
                 return true;
             case SessionMessage.Position position:
-                term.Candidates.ReportPosition(position.Election, link.Id.Member, position.Value);
+                term.Candidates.ReportPosition(position.Election, link, position.Value);
                 term.Scan.Invalidate();
                 return false;
             case SessionMessage.Goodbye goodbye:

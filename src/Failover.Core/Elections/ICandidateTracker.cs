@@ -11,7 +11,7 @@ internal interface ICandidateTracker
     /// <summary>Whether the member's thread pool is starved, which lowers its rank but leaves it eligible.</summary>
     bool IsStarved(SessionId session);
 
-    /// <summary>The position that the member reported for the election, or 0.</summary>
+    /// <summary>The position that the member reported for the election, or 0 if its current process has reported none.</summary>
     long PositionOf(string election, string member);
 
     /// <summary>How many elections the member leads.</summary>

@@ -6,7 +6,7 @@ namespace Failover.Coordination.Members;
 /// <summary>Candidate data that is not in the log: connectivity, starvation, reported positions and leadership counts.</summary>
 internal sealed class CandidateTracker(TermContext context, CrashDetector crashes, StarvationTracker starvation) : ICandidateTracker
 {
-    private readonly Dictionary<(string Election, string Member), long> _positions = [];
+    private readonly Dictionary<(string Election, string Member), ReportedPosition> _positions = [];
 
     /// <summary>How many elections each member leads, including planned promotions.</summary>
     private readonly Dictionary<string, int> _leaderships = [];
@@ -43,7 +43,17 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <inheritdoc cref="StarvationTracker.IsStalled" />
     public bool IsStalled(SessionId session) => starvation.IsStalled(session);
 
-    public long PositionOf(string election, string member) => _positions.GetValueOrDefault((election, member));
+    public long PositionOf(string election, string member)
+    {
+        if (!_positions.TryGetValue((election, member), out var reported))
+        {
+            return 0;
+        }
+
+        // A position describes the data of one process. It outlasts that process's session, but a restarted member may have lost the data.
+        var hasRestarted = context.State.SessionOf(member) is { } open && open.Process != reported.Process;
+        return hasRestarted ? 0 : reported.Value;
+    }
 
     public int LeadershipsOf(string member) => _leaderships.GetValueOrDefault(member);
 
@@ -51,7 +61,13 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
 
     public int ProposalsOf(string member) => _proposals.GetValueOrDefault(member);
 
-    public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
+    public void ReportPosition(string election, Link link, long position)
+    {
+        if (!IsReplaced(link))
+        {
+            _positions[(election, link.Id.Member)] = new ReportedPosition(link.Session.Process, position);
+        }
+    }
 
     /// <summary>Call this after each renewal, for <see cref="LateSince"/>.</summary>
     public void Renewed(Link link)
@@ -72,7 +88,13 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
         ForgetPositions((_, owner) => owner == member);
     }
 
-    public void ForgetPosition(string election, string member) => _positions.Remove((election, member));
+    public void ForgetPosition(string election, Link link)
+    {
+        if (!IsReplaced(link))
+        {
+            _positions.Remove((election, link.Id.Member));
+        }
+    }
 
     /// <summary>Removes the positions that match a condition on their election and member.</summary>
     public void ForgetPositions(Func<string, string, bool> isObsolete)
@@ -145,6 +167,9 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
             && election.Candidates.ContainsKey(member.Name)
             && context.Links.Of(session.Id) is null or { LastAcknowledged: null });
 
+    /// <summary>Whether the member has opened a later session. The earlier one's channel can still deliver messages.</summary>
+    private bool IsReplaced(Link link) => link.Id.Incarnation < context.State.LastIncarnationOf(link.Id.Member);
+
     private Dictionary<string, int> CountPartitions(string set)
     {
         if (!_partitions.TryGetValue(set, out var counts))
@@ -156,4 +181,6 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
 
         return counts;
     }
+
+    private readonly record struct ReportedPosition(Guid Process, long Value);
 }
