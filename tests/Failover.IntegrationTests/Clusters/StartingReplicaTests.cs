@@ -45,8 +45,7 @@ public sealed class StartingReplicaTests : IDisposable
     [Fact]
     public async Task A_crashed_leader_that_restarts_cold_does_not_close_the_request()
     {
-        await using var cluster = CreateJoined(failover =>
-            failover.AddElection(Orders, election => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName));
+        await using var cluster = CreateJoined(failover => failover.AddElection(Orders, RequireApproval));
         await StartLeaderAndStandbyAsync(cluster);
         var operations = cluster["n1"].Operations();
         await cluster.CrashAsync("a");
@@ -67,15 +66,72 @@ public sealed class StartingReplicaTests : IDisposable
     public async Task A_cold_replica_leads_if_no_other_candidate_is_left()
     {
         await using var cluster = CreateJoined(failover => failover.AddElection(Orders));
-        await cluster.StartAsync();
-        await cluster.JoinAsync("a");
-        await cluster.WaitForLeaderAsync(Orders);
-        await JoinColdAsync(cluster, "b", Orders);
+        await StartLeaderAndColdStandbyAsync(cluster);
 
         await cluster.StopAsync("a");
 
         Assert.Equal("b", (await cluster.WaitForLeaderAsync(Orders, afterTerm: 1)).Name);
         await _logs.WaitForAsync(1306, Orders);
+    }
+
+    [Fact]
+    public async Task An_approved_drain_moves_what_it_can_and_fails_until_the_only_standby_is_healthy()
+    {
+        await using var cluster = CreateJoined(
+            failover => failover.AddElection(Orders, RequireApproval).AddElection("billing", RequireApproval),
+            options => options.Elections["billing"].Candidate = options.Member is "a" or "c");
+        await StartLeaderAndStandbyAsync(cluster);
+        await cluster.WaitForLeaderAsync("billing");
+        await JoinColdAsync(cluster, "c", "billing");
+        const string Problem = "c is unhealthy and no other member can take over billing";
+
+        var previewWithMove = await DrainAsync(cluster, dryRun: true);
+        var rejected = await DrainAsync(cluster);
+        var previewWithoutMove = await DrainAsync(cluster, dryRun: true);
+
+        Assert.Equal(OperatorOutcome.Conflict, rejected.Outcome);
+        Assert.Equal($"a is not drained, because {Problem}; repeat the command when a successor is healthy", rejected.Message);
+        Assert.All([previewWithMove, previewWithoutMove], preview =>
+        {
+            Assert.Equal(OperatorOutcome.Done, preview.Outcome);
+            Assert.EndsWith($"the drain fails while {Problem}", preview.Message, StringComparison.Ordinal);
+        });
+        Assert.Equal("b", (await cluster.WaitForLeaderAsync(Orders, afterTerm: 1)).Name);
+
+        _cold.Clear();
+        await WaitForRankAsync(cluster, "billing", "c");
+        Assert.Null(cluster["n1"].Operations().Status.Members.Single(member => member.Name == "a").Drained);
+        Assert.True(cluster["a"].Election("billing").IsLeader);
+        Assert.Equal("1 handover completed; a is drained", (await DrainAsync(cluster)).Message);
+        Assert.Equal("c", (await cluster.WaitForLeaderAsync("billing", afterTerm: 1)).Name);
+    }
+
+    [Fact]
+    public async Task A_plain_drain_ignores_a_cold_standby_and_a_later_approved_drain_advises_to_undrain()
+    {
+        await using var cluster = CreateJoined(failover => failover.AddElection(Orders, RequireApproval));
+        await StartLeaderAndColdStandbyAsync(cluster);
+
+        var plain = await DrainAsync(cluster, approve: false);
+        var approved = await DrainAsync(cluster);
+
+        Assert.Equal((OperatorOutcome.Done, OperatorOutcome.Conflict), (plain.Outcome, approved.Outcome));
+        Assert.Matches("^a was already drained, but b is unhealthy .*; undrain a ", approved.Message);
+    }
+
+    [Fact]
+    public async Task An_approved_drain_ignores_a_cold_standby_that_will_need_no_approval()
+    {
+        await using var cluster = CreateJoined(
+            failover => failover.AddElection(Orders, RequireApproval),
+            options => options.Elections[Orders].Promotion.AutomaticHandover = true);
+        await StartLeaderAndColdStandbyAsync(cluster);
+        await Eventually.TrueAsync(() => cluster["n1"].Operations().FindElection(Orders)!.Policy.AutomaticHandover);
+
+        Assert.Equal(OperatorOutcome.Done, (await DrainAsync(cluster)).Outcome);
+
+        _cold.Clear();
+        Assert.Equal("b", (await cluster.WaitForLeaderAsync(Orders, afterTerm: 1)).Name);
     }
 
     [Fact]
@@ -211,6 +267,14 @@ public sealed class StartingReplicaTests : IDisposable
     private static Action<FailoverOptions> Prefer(string member) =>
         options => options.Elections[Orders].Priority = options.Member == member ? 10 : 0;
 
+    private static void RequireApproval(ElectionOptions election) => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName;
+
+    private static Task<DrainResult> DrainAsync(TestCluster cluster, bool approve = true, bool dryRun = false)
+    {
+        var command = new OperatorCommand.DrainMember("a", MaintainedCluster.Note("alice")) { DryRun = dryRun };
+        return cluster["n1"].Operations().DrainAsync(command, approve, Token);
+    }
+
     private static async Task StartLeaderAndStandbyAsync(TestCluster cluster)
     {
         await cluster.StartAsync();
@@ -239,6 +303,14 @@ public sealed class StartingReplicaTests : IDisposable
     {
         var explanation = await cluster["n1"].Operations().ExplainAsync(election, Token);
         return explanation?.Candidates.FirstOrDefault(candidate => candidate.Member == member);
+    }
+
+    private async Task StartLeaderAndColdStandbyAsync(TestCluster cluster)
+    {
+        await cluster.StartAsync();
+        await cluster.JoinAsync("a");
+        await cluster.WaitForLeaderAsync(Orders);
+        await JoinColdAsync(cluster, "b", Orders);
     }
 
     private async Task JoinColdAsync(TestCluster cluster, string member, string election)

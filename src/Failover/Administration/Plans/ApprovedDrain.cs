@@ -76,9 +76,10 @@ internal sealed class ApprovedDrain(
             return Fail(OperatorOutcome.Stale, $"nothing was approved: {change}; review it again") with { Field = "expectedPlan" };
         }
 
+        var warning = DescribeUnhealthyStandbys(feed.State) is { } problem ? $"; however, the drain fails while {problem}" : "";
         if (report.Moves.Count == 0)
         {
-            return expected;
+            return expected with { Message = expected.Message + warning };
         }
 
         var count = CountText.Of(report.Moves.Count, "handover");
@@ -87,6 +88,7 @@ internal sealed class ApprovedDrain(
                 $"{Member} is not drained and keeps leading until the last operator approves"
             : $"{Member} is drained after {count}";
         message += string.Concat(report.LapsedApprovals.Select(one => $"; the approval of {one.Actor} has lapsed, because {one.Reason}"));
+        message += warning;
         return expected with { Message = command.DryRun ? ResultText.WithDryRun(message) : message };
     }
 
@@ -131,6 +133,15 @@ internal sealed class ApprovedDrain(
     private async Task<DrainResult> DrainAsync(PlanDecision decision, CancellationToken cancellationToken)
     {
         var before = feed.State;
+        if (DescribeUnhealthyStandbys(before) is { } problem)
+        {
+            var message = before.Members[Member].Drained is null
+                ? $"{Member} is not drained, because {problem}; repeat the command when a successor is healthy"
+                : $"{Member} was already drained, but {problem}; undrain {Member} to keep the work running, " +
+                    "and repeat the command when a successor is healthy";
+            return Fail(OperatorOutcome.Conflict, message);
+        }
+
         var result = await ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
         if (result.Outcome != OperatorOutcome.Done)
         {
@@ -221,6 +232,36 @@ internal sealed class ApprovedDrain(
         string[] kept = [.. OperatorRules.LeftVacantBy(state, Member).Union(FindLedWithoutSuccessor(state))];
         var warning = kept.Length == 0 ? "" : $"; it still leads {List(kept)}, where a successor may need approval later";
         return result with { Message = $"{completed}{Member} is drained{warning}" };
+    }
+
+    /// <summary>
+    /// Names the elections that wait for an unhealthy successor, or returns null. A drained member would release them as soon as that
+    /// successor is healthy, when this command can no longer approve it.
+    /// </summary>
+    private string? DescribeUnhealthyStandbys(ClusterState state)
+    {
+        List<string> elections = [];
+        var standbys = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var name in OperatorRules.LeftVacantBy(state, Member).Intersect(FindLedWithoutSuccessor(state)))
+        {
+            var election = state.Elections[name];
+            var unhealthy = election.Candidates.Keys
+                .Where(other => other != Member && Eligibility.Check(state, election, other) is { Reason: IneligibilityReason.Unfit })
+                .ToArray();
+            if (unhealthy.Length > 0)
+            {
+                elections.Add(name);
+                standbys.UnionWith(unhealthy);
+            }
+        }
+
+        if (elections.Count == 0)
+        {
+            return null;
+        }
+
+        var verb = standbys.Count == 1 ? "is" : "are";
+        return $"{OperatorRules.List([.. standbys])} {verb} unhealthy and no other member can take over {List(elections)}";
     }
 
     private IEnumerable<string> FindLedWithoutSuccessor(ClusterState state) => state.Elections.Values
