@@ -6,7 +6,7 @@ namespace Failover.Hosting;
 /// <summary>Finds the elections that must not wait for the health checks of a starting member (docs/design/coordinator.md).</summary>
 internal static class UnattendedElections
 {
-    /// <summary>Returns an election of this process that has never had a leader, or is vacant with no eligible candidate.</summary>
+    /// <summary>Returns a vacant election of this process that is new, was vacated as planned, or has no eligible candidate.</summary>
     public static ElectionState? Find(ClusterState state, MemberSettings self)
     {
         // Until its session is in the state, the process is replaying history.
@@ -18,7 +18,7 @@ internal static class UnattendedElections
         return state.Elections.Values.FirstOrDefault(election =>
             election.IsVacant
             && election.Candidates.GetValueOrDefault(self.Member)?.Process == self.Process
-            && (election.Term == 0 || !HasEligibleCandidate(state, election)));
+            && (!election.HasUnplannedVacancy || !HasEligibleCandidate(state, election)));
     }
 
     private static bool HasEligibleCandidate(ClusterState state, ElectionState election) =>
