@@ -1,11 +1,11 @@
-using System.Data.Common;
 using System.Net;
 using Failover;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.TestHost;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
@@ -70,12 +70,37 @@ public sealed class HealthCheckTests
         await ExistingApplication.AssertUnchangedAsync(cluster.Leader, cluster.Standby);
     }
 
-    [Fact]
-    public async Task A_leader_that_loses_its_database_gives_up_all_its_elections_and_keeps_serving()
+    [Theory]
+    [InlineData("AddCheck<ProgressCheck>", false)]
+    [InlineData("Add the filter to your existing endpoint", false)]
+    [InlineData("/health/leader", true)]
+    public async Task A_filtered_endpoint_fails_until_the_keys_have_been_read(string example, bool needsElection)
     {
-        await using var cluster = CreateCluster("AddCheck<DatabaseCheck>", services =>
+        var keys = new TaskCompletionSource<IReadOnlyCollection<string>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var cluster = CreateCluster(example, services =>
         {
-            services.AddSingleton<DbDataSource, Database>();
+            services.AddSingleton(keys);
+            services.AddFailover().AddElectionGroup("tenant").UseKeys<PendingKeys>("tenant", TimeSpan.FromSeconds(10));
+            services.AddHealthChecks().AddFailoverKeySources();
+            if (needsElection)
+            {
+                AddOrders(services);
+            }
+        });
+        var member = await cluster.StartVoterAsync();
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await GetAsync(member, "/health"));
+
+        keys.SetResult(["acme"]);
+
+        await Eventually.TrueAsync("the endpoint still fails", async () => await GetAsync(member, "/health") == HttpStatusCode.OK);
+    }
+
+    [Fact]
+    public async Task A_leader_that_makes_no_progress_gives_up_all_its_elections_and_keeps_serving()
+    {
+        await using var cluster = CreateCluster("AddCheck<ProgressCheck>", services =>
+        {
+            services.AddSingleton<TimeProvider>(new FakeTimeProvider(TimeProvider.System.GetUtcNow()));
             services.Configure<FailoverOptions>(options =>
             {
                 options.HealthCheckInterval = TimeSpan.FromMilliseconds(50);
@@ -85,11 +110,17 @@ public sealed class HealthCheckTests
         await cluster.StartAsync();
         await ExistingApplication.AssertUnchangedAsync(cluster.Leader, cluster.Standby);
 
-        ((Database)cluster.Leader.Get<DbDataSource>()).IsDown = true;
+        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Standby, seconds: 3_600));
+        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 59));
+        ((dynamic)GetProgressCheck(cluster.Leader)).RecordProgress();
+        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 59));
+
+        Assert.Equal(HealthStatus.Unhealthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 1));
+        Assert.Equal(HttpStatusCode.OK, await GetAsync(cluster.Leader, "/health"));
 
         await cluster.Standby.GetElection("orders").WaitForLeadershipAsync(Token).SoonAsync();
         await cluster.Standby.GetElection(ExistingApplication.Election).WaitForLeadershipAsync(Token).SoonAsync();
-        Assert.Equal(HttpStatusCode.OK, await GetAsync(cluster.Leader, "/health"));
+        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Standby, seconds: 59));
     }
 
     private static RecipeCluster CreateCluster(string example, Action<IServiceCollection>? prepare = null) =>
@@ -121,16 +152,20 @@ public sealed class HealthCheckTests
         return response.StatusCode;
     }
 
-    private sealed class Database : DbDataSource
+    private static IHealthCheck GetProgressCheck(RecipeMember member) => member.Get<IOptions<HealthCheckServiceOptions>>().Value
+        .Registrations.Single(check => check.Tags.Contains("progress"))
+        .Factory(member.Application.Services);
+
+    private static async Task<HealthStatus> CheckProgressAfterAsync(RecipeMember member, int seconds)
     {
-        public bool IsDown
-        {
-            get => Volatile.Read(ref field);
-            set => Volatile.Write(ref field, value);
-        }
+        ((FakeTimeProvider)member.Get<TimeProvider>()).Advance(TimeSpan.FromSeconds(seconds));
+        var result = await GetProgressCheck(member).CheckHealthAsync(new HealthCheckContext(), Token);
+        return result.Status;
+    }
 
-        public override string ConnectionString => IsDown ? "Data Source=missing/orders.db;Mode=ReadOnly" : "Data Source=:memory:";
-
-        protected override DbConnection CreateDbConnection() => new SqliteConnection(ConnectionString);
+    private sealed class PendingKeys(TaskCompletionSource<IReadOnlyCollection<string>> keys) : IElectionKeySource
+    {
+        public Task<IReadOnlyCollection<string>> GetKeysAsync(CancellationToken cancellationToken) =>
+            keys.Task.WaitAsync(cancellationToken);
     }
 }
