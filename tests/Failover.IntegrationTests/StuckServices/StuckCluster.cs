@@ -74,7 +74,7 @@ internal sealed class StuckCluster : IProcessTerminator, IAsyncDisposable
         await cluster._receiver.StartAsync();
         await cluster.Members.StartAsync();
         await cluster.JoinAsync("a");
-        await cluster.Members.WaitForLeaderAsync(Other);
+        await cluster.Members["a"].Election(Other).WaitForLeadershipAsync().SoonAsync();
         await Eventually.TrueAsync(() => !cluster.Starts.IsEmpty);
         cluster.Stopping = cluster.Members["a"].Host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         await cluster.JoinAsync("b");

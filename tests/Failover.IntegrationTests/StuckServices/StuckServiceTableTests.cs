@@ -35,7 +35,7 @@ public sealed class StuckServiceTableTests
         await using var cluster = await StuckCluster.StartAsync(reason, StuckServiceAction.StopHost);
 
         await cluster.Stopping.CancelledAsync();
-        Assert.Equal("b", (await cluster.Members.WaitForLeaderAsync(StuckCluster.Other, afterTerm: 1)).Name);
+        await Eventually.TrueAsync(() => cluster.Members["b"].Election(StuckCluster.Other).IsLeader);
         await cluster.Members.StopAsync("a");
 
         Assert.False(cluster.Terminated.IsCompleted);
