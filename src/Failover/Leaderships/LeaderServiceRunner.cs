@@ -61,7 +61,7 @@ internal sealed class LeaderServiceRunner(
 
             done.SetResult();
             await previous.ConfigureAwait(false);
-        });
+        }, CancellationToken.None);
         return done.Task;
     }
 
