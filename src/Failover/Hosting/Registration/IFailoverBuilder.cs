@@ -71,7 +71,7 @@ public interface IFailoverBuilder
     /// <summary>
     /// Makes this member release its leaderships and become ineligible once its health checks have reported Unhealthy for longer than
     /// <see cref="FailoverOptions.UnhealthyGracePeriod"/>. Degraded counts as healthy. A new process is ineligible until its checks pass,
-    /// unless one of its elections has never had a leader, or is vacant with no eligible candidate.
+    /// unless one of its elections is new, is vacant after a graceful shutdown or a handover, or is vacant with no eligible candidate.
     /// </summary>
     /// <param name="tags">
     /// Only checks with one of these tags are evaluated. If no tags are given, all checks are. Repeated calls add tags. Checks tagged
