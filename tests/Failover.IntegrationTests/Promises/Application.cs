@@ -92,9 +92,22 @@ internal sealed class Application(int seed, Uri webhook, KeyStore keys, ProblemL
     };
 
     /// <summary>Returns the member whose leader service runs, by election.</summary>
-    public Dictionary<string, string> FindServed() => Running.Where(service => service.Key.IsHeld)
-        .DistinctBy(service => service.Key.Election)
-        .ToDictionary(service => service.Key.Election, service => service.Value);
+    /// <exception cref="InvalidOperationException">An election has two leaders.</exception>
+    public Dictionary<string, string> FindServed()
+    {
+        Dictionary<string, string> served = [];
+
+        // Without the snapshot, a handover during the loop would look like two leaders.
+        foreach (var (leadership, member) in Running.ToArray())
+        {
+            if (leadership.IsHeld && !served.TryAdd(leadership.Election, member))
+            {
+                throw new InvalidOperationException($"Both {served[leadership.Election]} and {member} lead '{leadership.Election}'.");
+            }
+        }
+
+        return served;
+    }
 
     public void Register(MemberInstance member, IFailoverBuilder failover)
     {

@@ -56,6 +56,7 @@ internal sealed class SafetyChecker(Journal journal)
         }
     }
 
+    /// <summary>Keeps the leadership and reads it again when the next one begins, so one call covers its whole term.</summary>
     /// <param name="member">The leader.</param>
     /// <param name="state">Its state when the leadership began.</param>
     /// <param name="leadership">The leadership, which may have ended meanwhile.</param>
@@ -71,11 +72,17 @@ internal sealed class SafetyChecker(Journal journal)
 
             var (history, election, term) = (HistoryOf(state), leadership.Election, leadership.Term);
             var latest = history.Leaders.GetValueOrDefault(election);
-            if (term > latest.Term)
+            if (latest is not null && latest.Leadership != leadership && latest.Leadership.IsHeld)
             {
-                history.Leaders[election] = (term, member);
+                journal.Report(
+                    "at most one leader",
+                    $"{member} leads '{election}' in term {term} of {history} while {latest.Member} still holds term {latest.Term}");
             }
-            else if (latest != (term, member))
+            else if (latest is null || term > latest.Term)
+            {
+                history.Leaders[election] = new Leader(member, leadership);
+            }
+            else if (latest.Leadership != leadership)
             {
                 journal.Report(
                     "at most one leader",
@@ -84,7 +91,7 @@ internal sealed class SafetyChecker(Journal journal)
 
             foreach (var earlier in InInstallationOf(history).Where(other => other.Number < history.Number))
             {
-                if (earlier.Leaders.GetValueOrDefault(election) is var old && old.Term >= term)
+                if (earlier.Leaders.GetValueOrDefault(election) is { } old && old.Term >= term)
                 {
                     journal.Report(
                         "terms rise across recoveries",
@@ -109,6 +116,11 @@ internal sealed class SafetyChecker(Journal journal)
         return history;
     }
 
+    private sealed record Leader(MemberInstance Member, Leadership Leadership)
+    {
+        public long Term => Leadership.Term;
+    }
+
     private sealed class History(int number, string installation)
     {
         /// <summary>Counts the histories in the order of their appearance.</summary>
@@ -120,7 +132,7 @@ internal sealed class SafetyChecker(Journal journal)
         public Dictionary<long, AppliedState> States { get; } = [];
 
         /// <summary>The leader with the highest term, by election.</summary>
-        public Dictionary<string, (long Term, MemberInstance Member)> Leaders { get; } = [];
+        public Dictionary<string, Leader> Leaders { get; } = [];
 
         public override string ToString() => $"history {number}";
     }
