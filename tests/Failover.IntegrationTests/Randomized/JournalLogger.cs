@@ -8,6 +8,9 @@ internal sealed class JournalLogger(Journal journal, string member) : ILoggerPro
     /// <summary>The first error that the member logged, or null.</summary>
     public string? FirstError { get; private set; }
 
+    /// <summary>Called after each entry, on the thread that logs it.</summary>
+    public Action<LogLevel, EventId, Exception?>? Logged { get; init; }
+
     public ILogger CreateLogger(string categoryName) => this;
 
     public IDisposable? BeginScope<TState>(TState state)
@@ -21,6 +24,7 @@ internal sealed class JournalLogger(Journal journal, string member) : ILoggerPro
         var line = $"{member} {logLevel} {eventId.Id} {formatter(state, exception)} {exception}";
         FirstError ??= logLevel >= LogLevel.Error && exception is not null ? line : null;
         journal.Log(line);
+        Logged?.Invoke(logLevel, eventId, exception);
     }
 
     public void Dispose()

@@ -1,0 +1,31 @@
+using Failover.IntegrationTests.Randomized;
+
+namespace Failover.IntegrationTests.RandomCalls;
+
+/// <summary>Generates the calls of applications and operators on whole members; see docs/design/verification.md.</summary>
+[Collection<RunsAlone>]
+public sealed class RandomCallTests(ITestOutputHelper output)
+{
+    private readonly ScenarioRunner _runner = new("calls", output)
+    {
+        ConcurrentScenarios = 4,
+        EntriesPerSnapshot = 200,
+        Timeout = TimeSpan.FromMinutes(8),
+    };
+
+    [CiFact]
+    public async Task The_wanted_work_runs_without_overlap_with_fixed_seeds()
+    {
+        var marks = await _runner.RunAsync(Enumerable.Range(1, 32), RunAsync);
+        Assert.Empty(Enum.GetNames<Feature>().Append(RandomOperator.RemovalDuringLeave).Except(marks));
+    }
+
+    [OptInFact(ScenarioRunner.MinutesVariable)]
+    public Task The_wanted_work_runs_without_overlap_in_a_long_run() => _runner.RunAsync(ScenarioRunner.ReadSeeds(), RunAsync);
+
+    private static async Task RunAsync(Journal journal)
+    {
+        await using var scenario = new CallScenario(journal);
+        await scenario.RunAsync();
+    }
+}

@@ -1,0 +1,67 @@
+using Failover.Leases;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.IntegrationTests.RandomCalls;
+
+/// <summary>The body of every leader service. At random, it makes calls, throws, and stops slowly.</summary>
+internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker, CurrentLease currentLease)
+{
+    /// <summary>Every election runs <see cref="Plain"/> and <see cref="Hosted"/>.</summary>
+    public const int ServiceCount = 2;
+
+    public const string InjectedFailure = "Injected service failure.";
+
+    private async Task RunAsync(string service, Leadership leadership, CancellationToken lost)
+    {
+        // The current lease belongs to this leadership only if the leadership is still held after the read.
+        var lease = currentLease.Value;
+        var run = new WorkRun(host, service, leadership, leadership.IsHeld ? lease : null);
+
+        // Hundreds of services would otherwise dominate the scenario.
+        var oneIn = 4 + (plan.Keys.Length / 4);
+        checker.OnBegan(run);
+        try
+        {
+            await plan.DelayAsync(300, lost);
+            while (!lost.IsCancellationRequested && plan.Generates(Feature.CallsFromServices, oneIn))
+            {
+                await host.Caller.CallAsync(leadership, lost);
+            }
+
+            FailAtRandom(3 * oneIn);
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+        }
+        catch (OperationCanceledException)
+        {
+            if (plan.Generates(Feature.SlowStops))
+            {
+                await plan.DelayAsync(1000, CancellationToken.None);
+            }
+
+            FailAtRandom(oneIn);
+        }
+        finally
+        {
+            checker.OnEnded(run);
+        }
+    }
+
+    private void FailAtRandom(int oneIn)
+    {
+        if (plan.Generates(Feature.FailingServices, oneIn))
+        {
+            throw new IOException(InjectedFailure);
+        }
+    }
+
+    internal sealed class Plain(RandomWork work) : LeaderService
+    {
+        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
+            work.RunAsync(nameof(Plain), leadership, lost);
+    }
+
+    internal sealed class Hosted(RandomWork work, Leadership leadership) : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => work.RunAsync(nameof(Hosted), leadership, stoppingToken);
+    }
+}

@@ -1,0 +1,9 @@
+using Failover.Leases;
+
+namespace Failover.IntegrationTests.RandomCalls;
+
+/// <summary>One execution of a leader service. The lease is null if the leadership had already ended when the service began.</summary>
+internal sealed record WorkRun(RandomHost Host, string Service, Leadership Leadership, SessionLease? Lease)
+{
+    public override string ToString() => $"{Service} of {Leadership.Election} in term {Leadership.Term} on {Host}";
+}
