@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Security.Claims;
+using Failover;
 using Failover.AspNetCore;
 using Microsoft.EntityFrameworkCore;
 using Outbox;
@@ -57,7 +58,7 @@ builder.Services.AddHealthChecks()
     .AddCheck<RelayProgress>("relay", tags: ["progress"]);
 
 builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
-    .AddElection("outbox")
+    .AddElection("outbox", election => election.StuckServiceAction = StuckServiceAction.StopHost) // Only an exit ends a deadlock.
     .AddLeaderService<OutboxRelay>("outbox")
     .UseHealthChecks("progress") // Not the database check, because an outage would make every replica ineligible.
     .ConfigureHttp(http =>

@@ -35,6 +35,9 @@ internal sealed class OutboxDeployment : IAsyncDisposable
     /// <summary>Whether an operator approves promotion requests while the test waits.</summary>
     public bool IsOperatorOnDuty { get; set; }
 
+    /// <summary>The assembly that each replica loads before it starts, if any.</summary>
+    public string? StartupHook { get; init; }
+
     public int Approvals { get; private set; }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -140,7 +143,13 @@ internal sealed class OutboxDeployment : IAsyncDisposable
             $"--Failover:Join={Voters.Join}",
             $"--Failover:Elections:outbox:Promotion:Policy={_policy}",
         ];
-        var replica = new OutboxReplica(name, settings, _environment);
+        var environment = new Dictionary<string, string>(_environment);
+        if (StartupHook is not null)
+        {
+            environment["DOTNET_STARTUP_HOOKS"] = StartupHook;
+        }
+
+        var replica = new OutboxReplica(name, settings, environment);
         _replicas.Add(replica);
         _customers.Add(PlaceOrdersAsync(replica));
         return replica;
