@@ -71,7 +71,6 @@ internal static class ComparedSuite
             contenders.Add(Contender.WatchedPostgres(postgres.ConnectionString));
         }
 
-        contenders.Add(Contender.Akka);
         contenders.RemoveAll(contender => wanted.Count > 0 && !wanted.Append(Contender.OfFailover).Contains(contender.Arguments[0]));
         contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(MemberBuild.Parse).Select(Contender.Release));
         Console.WriteLine("Median time without a leader in milliseconds, with the 95th percentile in parentheses:\n");

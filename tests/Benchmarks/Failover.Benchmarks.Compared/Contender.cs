@@ -12,7 +12,6 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     public const string OfEtcd = "etcd";
     public const string OfPostgres = "postgres";
     public const string OfWatchedPostgres = "postgres-watched";
-    public const string OfAkka = "akka";
     public const string OfDotNext = "dotnext";
 
     public static readonly string[] TunedEtcdFlags = ["--election-timeout", "500", "--heartbeat-interval", "50"];
@@ -30,10 +29,6 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
         Settings = "Only `LeaseDuration` is set",
         Build = Failover.Build with { Lease = TimeSpan.FromMilliseconds(500) },
     };
-
-    /// <summary>The failure detector and the split-brain resolver take most of the time, and a restarted member must wait for them.</summary>
-    public static Contender Akka { get; } =
-        new("Akka.NET cluster singleton", "Defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), IsSlow: true);
 
     /// <summary>The Raft library that Failover builds on, used alone.</summary>
     public static Contender DotNext { get; } =

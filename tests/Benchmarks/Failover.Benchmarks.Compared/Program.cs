@@ -4,7 +4,7 @@ using Failover.Benchmarks.Compared.Members;
 
 // Compares the time without a leader after a crash, a shutdown and a hang, in interleaved runs.
 //   [RUNS [SYSTEM...]]
-// The systems are dotnext, etcd, postgres, postgres-watched and akka; the default is all. NAME=PROGRAM adds another build of
+// The systems are dotnext, etcd, postgres and postgres-watched; the default is all. NAME=PROGRAM adds another build of
 // Failover.Benchmarks.dll. etcd and PostgreSQL are skipped unless they are installed (Debian: etcd-server, postgresql).
 //   quick RUNS [SYSTEM...]
 // The same comparison without the hang and the short leases.
@@ -20,9 +20,6 @@ switch (args)
         return;
     case [Contender.OfPostgres or Contender.OfWatchedPostgres, var server, "member", ..]:
         await ElectedHost.RunAsync(new PostgresLock(server, isWatched: args[0] == Contender.OfWatchedPostgres));
-        return;
-    case [Contender.OfAkka, "member", var name, _, .. var ports]:
-        await AkkaMember.RunAsync(name, ports);
         return;
     case [Contender.OfDotNext, "member", var name, _, .. var ports]:
         await DotNextNode.RunAsync(name, ports);
