@@ -12,7 +12,7 @@ public sealed class DataFormatTests
     public async Task A_removal_waits_for_the_upgrade_and_then_excludes_the_earlier_release()
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");
-        var released = await ReleasedBuilds.BuildMemberAsync(Releases.Third);
+        var released = await ReleasedBuilds.BuildMemberAsync(Releases.V0_1_f416d8c);
         await using var cluster = new MixedCluster();
         foreach (var voter in MixedCluster.InitialVoters)
         {

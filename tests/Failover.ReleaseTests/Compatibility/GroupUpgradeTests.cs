@@ -12,11 +12,15 @@ public sealed class GroupUpgradeTests
     // The non-voting member goes first both times, so each of its releases runs against voters of the other.
     private static readonly string[] Members = ["worker", .. MixedCluster.InitialVoters];
 
-    [CiTheory]
+    [CiFact]
     [ExtraBuilds]
-    [InlineData(Releases.Fifth)]
-    [InlineData(Releases.Latest)]
-    public async Task Members_are_drained_and_replaced_one_by_one_while_keys_come_and_go(string release)
+    public Task Members_are_drained_and_replaced_one_by_one_while_keys_come_and_go() => RollAsync(Releases.Latest);
+
+    [LongFact]
+    [ExtraBuilds]
+    public Task Members_of_the_first_release_with_groups_are_drained_and_replaced_one_by_one() => RollAsync(Releases.V1_1);
+
+    private static async Task RollAsync(string release)
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");
         var released = await ReleasedBuilds.BuildMemberAsync(release);

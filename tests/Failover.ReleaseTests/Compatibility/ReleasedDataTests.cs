@@ -23,6 +23,7 @@ public sealed class ReleasedDataTests
     [InlineData("cbd596e6", "n1", "n2", "n3")]
     [InlineData("ce037104", "n1", "n2", "n3")]
     [InlineData("b1e364c4", "n1", "n2", "n3")]
+    [InlineData("a21f9a1b", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -69,6 +70,7 @@ public sealed class ReleasedDataTests
     [InlineData("cbd596e6")]
     [InlineData("ce037104")]
     [InlineData("b1e364c4")]
+    [InlineData("a21f9a1b")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));

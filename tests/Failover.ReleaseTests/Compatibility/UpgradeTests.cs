@@ -17,10 +17,10 @@ public sealed class UpgradeTests
     // Exceeds the members' snapshot interval, so that each release opens a snapshot that the other wrote.
     private const int EntriesForSnapshot = 100;
 
-    [CiTheory]
+    [LongTheory]
     [ExtraBuilds]
-    [InlineData(First)]
-    [InlineData(Second)]
+    [InlineData(V0_1_8f1816d)]
+    [InlineData(V0_1_79e273c)]
     public async Task All_members_are_upgraded_and_downgraded_at_once(string release)
     {
         Requires.Unix("earlier releases, whose lease clock can fail on Windows");
@@ -57,22 +57,26 @@ public sealed class UpgradeTests
 
     [CiTheory]
     [ExtraBuilds]
-    [InlineData(Third, false)]
-    [InlineData(Fourth, true)]
-    [InlineData(Fifth, false)]
-    [InlineData(Sixth, false)]
-    [InlineData(Seventh, false)]
-    public Task Members_of_an_older_release_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
+    [InlineData(V0_1_f416d8c, false)]
+    [InlineData(V1_0, true)]
+    public Task Members_with_an_older_data_format_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
         RollAsync(release, usesFormat3);
 
-    [LongFact]
-    public Task Members_of_the_preview_are_upgraded_and_downgraded_one_by_one() => RollAsync(Preview, usesFormat3: true);
+    [LongTheory]
+    [ExtraBuilds]
+    [InlineData(V1_1_Preview, true)]
+    [InlineData(V1_1, false)]
+    [InlineData(V1_2, false)]
+    [InlineData(V1_3, false)]
+    [InlineData(V1_4, false)]
+    public Task Members_of_an_older_release_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
+        RollAsync(release, usesFormat3);
 
     [Fact]
     public Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards() => ChangeVotersAsync(Latest);
 
     [LongFact]
-    public Task The_voters_are_changed_alongside_an_earlier_release() => ChangeVotersAsync(Third);
+    public Task The_voters_are_changed_alongside_an_earlier_release() => ChangeVotersAsync(V0_1_f416d8c);
 
     [CiFact]
     [ExtraBuilds]
@@ -105,7 +109,7 @@ public sealed class UpgradeTests
     [ExtraBuilds]
     public async Task A_join_waits_for_the_rolling_upgrade_and_then_excludes_a_release_without_groups()
     {
-        var released = await ReleasedBuilds.BuildMemberAsync(Fourth);
+        var released = await ReleasedBuilds.BuildMemberAsync(V1_0);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)
         {
@@ -126,10 +130,10 @@ public sealed class UpgradeTests
         await cluster.WaitForLogAsync("reporter", "version 4");
     }
 
-    [CiTheory]
+    [LongTheory]
     [ExtraBuilds]
-    [InlineData(First)]
-    [InlineData(Second)]
+    [InlineData(V0_1_8f1816d)]
+    [InlineData(V0_1_79e273c)]
     public async Task Incompatible_members_log_the_reason(string release)
     {
         var released = await ReleasedBuilds.BuildMemberAsync(release);

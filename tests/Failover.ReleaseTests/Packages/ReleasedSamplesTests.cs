@@ -9,15 +9,22 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 {
     [CiTheory]
     [ExtraBuilds]
-    [InlineData(Releases.First)]
-    [InlineData(Releases.Second)]
-    [InlineData(Releases.Third)]
-    [InlineData(Releases.Fourth)]
-    [InlineData(Releases.Fifth)]
-    [InlineData(Releases.Sixth)]
-    [InlineData(Releases.Seventh)]
+    [InlineData(Releases.V0_1_8f1816d)]
     [InlineData(Releases.Latest)]
-    public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
+    public Task The_first_and_the_latest_demo_build_and_run_with_the_packages(string commit) => RunDemoAsync(commit);
+
+    [LongTheory]
+    [ExtraBuilds]
+    [InlineData(Releases.V0_1_79e273c)]
+    [InlineData(Releases.V0_1_f416d8c)]
+    [InlineData(Releases.V1_0)]
+    [InlineData(Releases.V1_1)]
+    [InlineData(Releases.V1_2)]
+    [InlineData(Releases.V1_3)]
+    [InlineData(Releases.V1_4)]
+    public Task The_demos_of_the_other_releases_build_and_run_with_the_packages(string commit) => RunDemoAsync(commit);
+
+    private async Task RunDemoAsync(string commit)
     {
         Requires.Linux("the demos of earlier releases");
         var release = packages.PathOf(commit);
@@ -30,7 +37,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 
         await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{CurrentPackages()}</Project>", StringComparison.Ordinal));
         packages.WriteSources(release);
-        if (commit == Releases.First)
+        if (commit == Releases.V0_1_8f1816d)
         {
             // This demo counts a backlog as lost after 30 s. Later ones wait for as long as a busy machine makes progress.
             await EditAsync(
