@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Failover.Configuration;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Cli.Tests.Commands;
 
@@ -82,8 +83,11 @@ public sealed class QueryCommandTests
     public async Task Without_a_coordinator_an_election_omits_the_columns_that_are_unknown(bool hangs)
     {
         await using var member = await FakeMember.StartAsync();
-        member.Always("GET elections/dispatcher/explain", hangs ? Reply.Hang() : Reply.Problem(503, OperatorOutcome.Unavailable, "none"));
-        var tool = new Tool(member);
+        var clock = new FakeTimeProvider(FakeCluster.Now);
+        member.Always(
+            "GET elections/dispatcher/explain",
+            hangs ? Reply.Hang(clock, TimeSpan.FromSeconds(3)) : Reply.Problem(503, OperatorOutcome.Unavailable, "none"));
+        var tool = new Tool(member) { Clock = clock };
 
         Assert.Equal(0, await tool.RunAsync("elections", "dispatcher", "--timeout", "1h"));
 

@@ -184,7 +184,7 @@ public sealed class WatchTests
     {
         var cluster = new FakeCluster(records: 3);
         await using var member = await FakeMember.StartAsync(cluster);
-        using var pipeline = ToolProcess.Start([.. ToolProcess.Cli, "watch", "-o", "json", "--server", member.Url]);
+        using var pipeline = ToolProcess.Start([.. ToolProcess.Cli, "watch", "-o", "json", "--timeout", "1m", "--server", member.Url]);
         await NextAsync(member);
 
         var ended = pipeline.WaitForExitAsync(TestContext.Current.CancellationToken);

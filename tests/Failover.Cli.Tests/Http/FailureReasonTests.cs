@@ -19,8 +19,9 @@ public sealed class FailureReasonTests
     public async Task A_member_that_does_not_respond_is_not_reported_as_a_lost_majority()
     {
         await using var member = await FakeMember.StartAsync();
-        member.Always("GET status", Reply.Hang());
-        var tool = new Tool(member);
+        var clock = new FakeTimeProvider();
+        member.Always("GET status", Reply.Hang(clock, TimeSpan.FromSeconds(1)));
+        var tool = new Tool(member) { Clock = clock };
 
         Assert.Equal(3, await tool.RunAsync("status", "--timeout", "1s"));
 
@@ -65,16 +66,19 @@ public sealed class FailureReasonTests
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
+        var clock = new FakeTimeProvider();
         using var client = new ClusterClient(
             HandlerFactory.Create(new HandlerSettings(null, null, null) { ConnectTimeout = TimeSpan.FromHours(1) }),
             [ServerAddress.Parse($"https://{silent.LocalEndpoint}", out _)!],
             token: null,
-            TimeSpan.FromMilliseconds(200),
-            TimeProvider.System);
+            TimeSpan.FromSeconds(30),
+            clock);
 
-        var error = await Assert.ThrowsAsync<CliException>(
-            () => client.ExecuteAsync("elections/dispatcher/resume", new PlainBody(), "key", TestContext.Current.CancellationToken));
+        var command = client.ExecuteAsync("elections/dispatcher/resume", new PlainBody(), "key", TestContext.Current.CancellationToken);
+        using var connection = await silent.AcceptSocketAsync(TestContext.Current.CancellationToken).SoonAsync();
+        clock.Advance(TimeSpan.FromSeconds(30));
 
+        var error = await Assert.ThrowsAsync<CliException>(() => command.SoonAsync());
         Assert.Equal(OperatorOutcome.Unavailable, error.Outcome);
     }
 
@@ -104,11 +108,7 @@ public sealed class FailureReasonTests
         await using var hung = await FakeMember.StartAsync();
         var clock = new FakeTimeProvider();
         rejecting.Always(Resume, Unavailable);
-        hung.Always(Resume, context =>
-        {
-            clock.Advance(TimeSpan.FromSeconds(30));
-            return Reply.Hang()(context);
-        });
+        hung.Always(Resume, Reply.Hang(clock, TimeSpan.FromSeconds(30)));
         var tool = new Tool(rejecting, hung) { Clock = clock };
 
         Assert.Equal(3, await tool.RunAsync("resume", "dispatcher", "--timeout", "30s"));

@@ -12,7 +12,8 @@ public sealed class ProxyTests : ProcessTests
         await using var proxy = await FakeMember.StartAsync();
         await using var member = await FakeMember.StartAsync();
 
-        var (exitCode, output) = await ToolProcess.RunAsync(["status"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", member.Url));
+        var (exitCode, output) = await ToolProcess.RunAsync(
+            ["status", "--timeout", "1m"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", member.Url));
 
         Assert.True(exitCode == 0, output);
         Assert.NotEmpty(member.Received);
@@ -20,16 +21,16 @@ public sealed class ProxyTests : ProcessTests
     }
 
     [Theory]
-    [InlineData(403, 1)]
-    [InlineData(503, 3)]
-    public async Task A_proxy_that_responds_instead_of_the_member_is_named(int status, int expected)
+    [InlineData(403, "1m", 1)]
+    [InlineData(503, "8s", 3)]
+    public async Task A_proxy_that_responds_instead_of_the_member_is_named(int status, string timeout, int expected)
     {
         await using var proxy = await FakeMember.StartAsync();
         proxy.Always("GET status", Reply.Text(Denied, "text/html", status));
 
         // The only connection goes to this test's proxy, and no name is resolved.
         var (exitCode, output) = await ToolProcess.RunAsync(
-            ["status", "--timeout", "8s"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
+            ["status", "--timeout", timeout], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
 
         Assert.True(exitCode == expected, output);
         Assert.Contains($"from the proxy {proxy.Url}", output, StringComparison.Ordinal);

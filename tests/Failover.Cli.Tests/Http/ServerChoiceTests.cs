@@ -71,9 +71,13 @@ public sealed class ServerChoiceTests
         await using var hung = await FakeMember.StartAsync();
         await using var alive = await FakeMember.StartAsync();
         hung.Always("GET status", Reply.Hang());
-        var tool = new Tool(hung, alive);
+        var clock = new ManualTime();
+        var tool = new Tool(hung, alive) { Clock = clock };
 
-        Assert.Equal(0, await tool.RunAsync("status", "--timeout", "6s"));
+        var run = tool.RunAsync("status", "--timeout", "6s");
+        await clock.PassAsync(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(0, await run);
     }
 
     [Fact]
@@ -93,10 +97,13 @@ public sealed class ServerChoiceTests
             await asked.Task;
             await Reply.Json(new FakeCluster().Status, FailoverJson.Default.ClusterStatus)(context);
         });
-        var tool = new Tool(slow, hung);
+        var clock = new ManualTime();
+        var tool = new Tool(slow, hung) { Clock = clock };
 
-        Assert.Equal(0, await tool.RunAsync("members", "--timeout", "1h"));
+        var run = tool.RunAsync("members", "--timeout", "1h");
+        await clock.PassAsync(TimeSpan.FromSeconds(1));
 
+        Assert.Equal(0, await run);
         Assert.Single(slow.Received);
         Assert.Equal("", tool.Error.Text);
     }
@@ -107,10 +114,13 @@ public sealed class ServerChoiceTests
         await using var hung = await FakeMember.StartAsync();
         await using var alive = await FakeMember.StartAsync();
         hung.Always("GET status", Reply.Hang());
-        var tool = new Tool(hung, alive);
+        var clock = new ManualTime();
+        var tool = new Tool(hung, alive) { Clock = clock };
 
-        Assert.Equal(0, await tool.RunAsync("members", "--timeout", "1h"));
+        var run = tool.RunAsync("members", "--timeout", "1h");
+        await clock.PassAsync(TimeSpan.FromSeconds(1));
 
+        Assert.Equal(0, await run);
         Assert.Contains($"{hung.Url}/failover: no response yet; another member responded", tool.Error.Text, StringComparison.Ordinal);
     }
 

@@ -7,8 +7,8 @@ namespace Failover.Cli.Tests.Output;
 public sealed class PipeTests : ProcessTests
 {
     [Theory]
-    [InlineData("status", 0)]
-    [InlineData("status --check", 5)]
+    [InlineData("status --timeout 1m", 0)]
+    [InlineData("status --check --timeout 1m", 5)]
     [InlineData("--help", 0)]
     public async Task A_closed_pipe_does_not_change_the_exit_code(string arguments, int expected)
     {

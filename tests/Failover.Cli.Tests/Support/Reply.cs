@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Cli.Tests.Support;
 
@@ -39,5 +40,12 @@ internal static class Reply
         var gone = new TaskCompletionSource();
         await using var registration = context.RequestAborted.Register(gone.SetResult);
         await gone.Task;
+    };
+
+    /// <summary>Sends no response, and advances the client's clock once the request has arrived.</summary>
+    public static RequestDelegate Hang(FakeTimeProvider clock, TimeSpan duration) => context =>
+    {
+        clock.Advance(duration);
+        return Hang()(context);
     };
 }

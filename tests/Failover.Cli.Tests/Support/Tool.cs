@@ -6,6 +6,8 @@ namespace Failover.Cli.Tests.Support;
 /// <summary>The tool in a world of the test's making.</summary>
 internal sealed class Tool
 {
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
+
     private readonly Dictionary<string, string> _variables = [];
 
     public Tool(params FakeMember[] members)
@@ -28,7 +30,7 @@ internal sealed class Tool
 
     public int Width { get; init; } = 200;
 
-    public TimeProvider Clock { get; init; } = new WallClock();
+    public TimeProvider Clock { get; init; } = new PollingClock();
 
     /// <summary>The member at the default address, or null if that address refuses connections.</summary>
     public FakeMember? DefaultServer { get; init; }
@@ -42,7 +44,8 @@ internal sealed class Tool
         return this;
     }
 
-    public Task<int> RunAsync(params string[] arguments) => RunUntilAsync(TestContext.Current.CancellationToken, arguments);
+    public Task<int> RunAsync(params string[] arguments) =>
+        RunUntilAsync(TestContext.Current.CancellationToken, arguments).WaitAsync(HangTimeout, TestContext.Current.CancellationToken);
 
     /// <summary>Runs what ends only when it is told to.</summary>
     public Task<int> RunUntilAsync(CancellationToken stop, params string[] arguments) => new FailoverCli(Host()).RunAsync(arguments, stop);
@@ -58,7 +61,11 @@ internal sealed class Tool
         MeasureWidth = () => Width,
         Variable = name => _variables.GetValueOrDefault(name, name == "NO_COLOR" && !IsTerminal ? "1" : ""),
         Clock = Clock,
-        CreateHandler = settings => new DefaultServerHandler(HandlerFactory.Create(settings), DefaultServer),
+        CreateHandler = CreateHandler,
         ReportToService = ServiceErrors.Add,
     };
+
+    /// <summary>Raises the connect timeout, which <see cref="SocketsHttpHandler"/> always measures in real time.</summary>
+    private DefaultServerHandler CreateHandler(HandlerSettings settings) =>
+        new(HandlerFactory.Create(settings with { ConnectTimeout = Eventually.Limit }), DefaultServer);
 }
