@@ -60,6 +60,8 @@ public sealed class HealthTests
             2,
             failover =>
             {
+                // Without a grace period, a check that takes a second would make the member unhealthy.
+                new SuppressedTimeoutClock(TimeSpan.FromSeconds(1)).Register(failover.Services);
                 failover.AddElection("orders").UseHealthChecks().UseHealthChecks("leader");
                 failover.Services.AddLogging().AddHealthChecks().AddFailover("orders");
                 failover.Services.AddSingleton<IFailoverOperations>(new FakeOperations());

@@ -9,6 +9,7 @@ internal static class TolerantTimings
         options.LeaseDuration = TimeSpan.FromSeconds(10);
         options.ConfirmTimeout = TimeSpan.FromMinutes(1);
         options.OperationTimeout = TimeSpan.FromMinutes(1);
+        options.PolicyTimeout = TimeSpan.FromMinutes(1);
     }
 
     /// <summary>For tests that also expect the coordinator to stay. The first election takes longer.</summary>

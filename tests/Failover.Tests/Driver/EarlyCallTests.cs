@@ -14,7 +14,8 @@ public sealed class EarlyCallTests
     [Fact]
     public async Task The_last_position_and_health_reach_the_coordinator()
     {
-        await using var cluster = new TestCluster(1, failover => failover.AddElection("orders").Services.AddHostedService<EarlyReporter>());
+        await using var cluster = new TestCluster(
+            1, failover => failover.AddElection("orders").Services.AddHostedService<EarlyReporter>(), TolerantTimings.Apply);
         await cluster.StartAsync();
         var operations = cluster["n1"].Host.Services.GetRequiredService<IFailoverOperations>();
 

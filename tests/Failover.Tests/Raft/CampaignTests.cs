@@ -30,7 +30,8 @@ public sealed class CampaignTests
     [Fact]
     public async Task A_rival_that_requests_a_vote_during_a_failing_campaign_gets_it()
     {
-        await using var cluster = await ManualCluster.StartAsync(3);
+        var maxRivalWait = TimeSpan.FromSeconds(1);
+        await using var cluster = await ManualCluster.StartAsync(3, time: new SuppressedTimeoutClock(maxRivalWait));
         var third = cluster.Member("m3");
         var term = third.Log.RaftTerm;
         var rival = new TaskCompletionSource<Task<RaftResponse>>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -49,7 +49,7 @@ public sealed class CommitCheckTests
     [Fact]
     public async Task A_deposed_leader_proves_no_conflict()
     {
-        await using var cluster = await RaftTestCluster.StartAsync(3);
+        await using var cluster = await ManualCluster.StartEmptyAsync(3);
         await cluster.ProposeAsync("a");
         var member = cluster.Member("m3");
         await member.Machine.UntilAsync("a");

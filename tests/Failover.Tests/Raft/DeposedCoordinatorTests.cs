@@ -1,10 +1,13 @@
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Leases;
 using Failover.Raft;
 
 namespace Failover.Tests.Raft;
 
 public sealed class DeposedCoordinatorTests
 {
+    private static readonly BreakpointClock ClockWithoutPauses = new(TimeProvider.System, isDebugged: () => true);
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>DotNext sees neither the response to a heartbeat nor one that arrives after the majority's.</summary>
@@ -92,7 +95,8 @@ public sealed class DeposedCoordinatorTests
     [Fact]
     public async Task A_starved_coordinator_that_accepts_no_connections_blames_its_thread_pool_and_not_its_address()
     {
-        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
+        // A pause of the process would count toward the time without connections, but not toward the starvation.
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1), Time = ClockWithoutPauses };
         await cluster.StartAllAsync();
         await cluster.ProposeAsync("a");
         var starved = await cluster.CoordinatorAsync();

@@ -100,7 +100,7 @@ public sealed class FailoverTests
     [InlineData(3)]
     public async Task A_member_does_not_campaign_to_replace_itself(int size)
     {
-        await using var cluster = await RaftTestCluster.StartAsync(size);
+        await using var cluster = await ManualCluster.StartEmptyAsync(size);
         var coordinator = await cluster.CoordinatorAsync();
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
 

@@ -36,7 +36,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task A_ping_gets_a_response_on_the_reader_thread_and_a_real_pre_vote_does_not()
     {
-        await using var cluster = await StartWithLongTimeoutsAsync();
+        await using var cluster = await ManualCluster.StartEmptyAsync(3);
         var (coordinator, others) = await SettledAsync(cluster);
         var preVote = new RaftRequest.Vote(coordinator.Log.RaftTerm + 1, 0, 0, IsPreVote: true);
 

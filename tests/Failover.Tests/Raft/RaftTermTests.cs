@@ -42,7 +42,8 @@ public sealed class RaftTermTests
         const long LastTerms = long.MaxValue - 1_000;
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.ProposeAsync("a");
-        var broken = cluster.Names.First(name => name != cluster.Running.First(member => member.Observer.LeadsIn is not null).Name);
+        var coordinator = await cluster.CoordinatorAsync();
+        var broken = cluster.Names.First(name => name != coordinator.Name);
         await cluster.StopAsync(broken);
         await using (var log = await OpenLog.OpenAsync(
             cluster.SettingsOf(broken), new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token))

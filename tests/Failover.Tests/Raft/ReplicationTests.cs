@@ -13,7 +13,7 @@ public sealed class ReplicationTests
     [InlineData(3)]
     public async Task Entries_are_applied_in_the_same_order_by_all(int size)
     {
-        await using var cluster = await RaftTestCluster.StartAsync(size);
+        await using var cluster = await ManualCluster.StartEmptyAsync(size);
         var coordinator = await cluster.CoordinatorAsync();
 
         var indices = await Task.WhenAll(Enumerable.Range(0, 100).Select(number => coordinator.ProposeAsync($"e{number}")));
@@ -26,30 +26,20 @@ public sealed class ReplicationTests
     [Fact]
     public async Task A_proposal_has_been_applied_when_it_completes()
     {
-        await using var cluster = await RaftTestCluster.StartAsync(3);
-        var completed = 0;
-        for (var number = 0; completed < 20; number++)
+        await using var cluster = await ManualCluster.StartEmptyAsync(3);
+        var coordinator = await cluster.CoordinatorAsync();
+        for (var number = 0; number < 20; number++)
         {
-            var coordinator = await cluster.CoordinatorAsync();
-            try
-            {
-                await coordinator.ProposeAsync($"e{number}");
-            }
-            catch (NotCoordinatorException)
-            {
-                // A busy machine may cost a coordinator its leadership, in which case nothing is guaranteed.
-                continue;
-            }
+            await coordinator.ProposeAsync($"e{number}");
 
             Assert.Equal($"e{number}", coordinator.Machine.Entries[^1]);
-            completed++;
         }
     }
 
     [Fact]
     public async Task Only_the_coordinator_appends_and_only_in_its_Raft_term()
     {
-        await using var cluster = await RaftTestCluster.StartAsync(3);
+        await using var cluster = await ManualCluster.StartEmptyAsync(3);
         var coordinator = await cluster.CoordinatorAsync();
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         var follower = cluster.Running.First(member => member != coordinator);
@@ -82,7 +72,7 @@ public sealed class ReplicationTests
     [InlineData(3)]
     public async Task Leadership_is_confirmed_to_the_coordinator_for_its_own_Raft_term(int size)
     {
-        await using var cluster = await RaftTestCluster.StartAsync(size);
+        await using var cluster = await ManualCluster.StartEmptyAsync(size);
         var coordinator = await cluster.CoordinatorAsync();
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
 

@@ -5,16 +5,27 @@ namespace Failover.Tests;
 /// <summary>Clusters whose timeouts are longer than a test waits, so that only the test starts a campaign.</summary>
 internal static class ManualCluster
 {
-    public static RaftTestCluster Create(int size, int entriesPerSnapshot = 2_000) =>
-        new(size) { LowerElectionTimeout = TimeSpan.FromMinutes(30), EntriesPerSnapshot = entriesPerSnapshot };
+    public static RaftTestCluster Create(int size, int entriesPerSnapshot = 2_000, TimeProvider? time = null) => new(size)
+    {
+        LowerElectionTimeout = TimeSpan.FromMinutes(30),
+        EntriesPerSnapshot = entriesPerSnapshot,
+        Time = time ?? TimeProvider.System,
+    };
+
+    /// <summary>Starts a cluster in which m1 campaigns, and nothing has been proposed.</summary>
+    public static async Task<RaftTestCluster> StartEmptyAsync(int size, int entriesPerSnapshot = 2_000, TimeProvider? time = null)
+    {
+        var cluster = Create(size, entriesPerSnapshot, time);
+        await cluster.StartAllAsync();
+        cluster.Member("m1").Log.Node.Campaign();
+        return cluster;
+    }
 
     /// <summary>Starts a cluster in which m1 coordinates, and all members have applied "a" as entry 2.</summary>
     /// <remarks>The Raft term may be above 1: on a busy machine DotNext discards a victory, and m1 then wins the next term.</remarks>
-    public static async Task<RaftTestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000)
+    public static async Task<RaftTestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000, TimeProvider? time = null)
     {
-        var cluster = Create(size, entriesPerSnapshot);
-        await cluster.StartAllAsync();
-        cluster.Member("m1").Log.Node.Campaign();
+        var cluster = await StartEmptyAsync(size, entriesPerSnapshot, time);
         await cluster.ProposeAsync("a");
         await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a")));
         return cluster;

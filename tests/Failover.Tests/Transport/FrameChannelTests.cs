@@ -175,13 +175,16 @@ public sealed class FrameChannelTests
         var network = new InMemoryNetwork();
         var pair = await MemoryPair.ConnectAsync(network);
         network.Pause("b");
-        var sender = MemoryPair.Channel(pair.A);
+        var clock = new ManualTime();
+        var sender = MemoryPair.Channel(pair.A, clock: clock);
         for (var i = 0; i < 7; i++)
         {
             Assert.True(sender.TrySend(new byte[1024 * 1024]));
         }
 
-        await sender.DisposeAsync().AsTask().SoonAsync();
+        var disposal = sender.DisposeAsync().AsTask();
+        await clock.PassAsync(TimeSpan.FromMilliseconds(500));
+        await disposal.SoonAsync();
 
         Assert.Equal(1, network.OpenConnections);
         await pair.B.DisposeAsync();

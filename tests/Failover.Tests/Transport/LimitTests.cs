@@ -54,15 +54,16 @@ public sealed class LimitTests
     [Fact]
     public async Task Two_thousand_idle_connections_are_closed_while_members_keep_communicating()
     {
-        await using var cluster = new PortCluster();
-        var a = await cluster.StartAsync("a", options => options with { HandshakeTimeout = TimeSpan.FromSeconds(2) });
+        var clock = new FakeTimeProvider();
+        await using var cluster = new PortCluster(timeProvider: clock);
+        var a = await cluster.StartAsync("a");
         var b = await cluster.StartAsync("b");
         var (outbound, accepted) = await b.OpenSessionAsync("a", a);
 
         var idle = (await Task.WhenAll(Enumerable.Range(0, 2_000).Select(_ => TryConnectAsync(a)))).OfType<RawPeer>().ToArray();
         Assert.True(outbound.TrySend("still here"));
         Assert.Equal("still here", await accepted.ReadOneAsync().SoonAsync());
-        await Task.WhenAll(idle.Select(peer => peer.ReadEndAsync()));
+        await clock.DoneAsync(Task.WhenAll(idle.Select(peer => peer.ReadEndAsync())), a.Options.HandshakeTimeout);
 
         Assert.Null(outbound.CloseReason);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);

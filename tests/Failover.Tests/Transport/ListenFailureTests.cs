@@ -15,10 +15,11 @@ public sealed class ListenFailureTests
     [Fact]
     public async Task A_port_used_by_another_member_is_reported_with_its_name()
     {
-        await using var cluster = new PortCluster();
+        await using var cluster = new PortCluster(timeProvider: new ManualTime());
         var taken = (await cluster.StartAsync("b", options => options with { Application = "Billing", ClusterId = "other" })).LocalEndPoint!;
 
-        var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = taken }));
+        var error = await Assert.ThrowsAsync<SocketException>(
+            () => cluster.StartAsync("a", options => options with { ListenEndPoint = taken }).SoonAsync());
 
         Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
         Assert.Equal(
@@ -31,13 +32,16 @@ public sealed class ListenFailureTests
     [Fact]
     public async Task A_port_that_the_application_itself_uses_is_reported_as_such()
     {
-        await using var cluster = new PortCluster();
+        var clock = new ManualTime();
+        await using var cluster = new PortCluster(timeProvider: clock);
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
         cluster.Move("a", other.LocalEndpoint);
 
-        var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = null }));
+        var start = cluster.StartAsync("a", options => options with { ListenEndPoint = null });
+        await clock.PassAsync(TimeSpan.FromSeconds(1)); // The listener does not respond to the probe.
 
+        var error = await Assert.ThrowsAsync<SocketException>(() => start.SoonAsync());
         var owner = OperatingSystem.IsLinux() ? "this process, probably for its" : "another process, or by this application's";
         Assert.Contains($"(Failover:Members:a): the port is in use by {owner} HTTP server.", error.Message, StringComparison.Ordinal);
     }

@@ -16,6 +16,6 @@ internal sealed record MemoryPair(InMemoryNetwork Network, Connection A, Connect
         return new MemoryPair(network, a, (await listener.AcceptAsync(TestContext.Current.CancellationToken))!);
     }
 
-    public static FrameChannel Channel(Connection connection, FrameLimits? limits = null) =>
-        new(connection, new PeerIdentity("peer", Guid.Empty), limits ?? Defaults, TimeProvider.System, _ => { });
+    public static FrameChannel Channel(Connection connection, FrameLimits? limits = null, TimeProvider? clock = null) =>
+        new(connection, new PeerIdentity("peer", Guid.Empty), limits ?? Defaults, clock ?? new ManualTime(), _ => { });
 }
