@@ -45,6 +45,10 @@ internal sealed class ForcedStop(
         finally
         {
             returned.SetResult();
+            if (run.FailedStopTimeout.IsCancellationRequested)
+            {
+                WarnOfOverlap(run);
+            }
         }
     }
 
@@ -58,6 +62,11 @@ internal sealed class ForcedStop(
         }
 
         watchdog.Cancel(forced);
+        WarnOfOverlap(run);
+    }
+
+    private void WarnOfOverlap(ServiceRun run)
+    {
         if (_warnings.Allows(run.Service, out _))
         {
             _logger.ServiceStopForced(run.Leadership.Election, run.Service, run.Leadership.Term);

@@ -55,9 +55,9 @@ internal static partial class LeaderServiceLog
     public static partial void ServiceLacksDependency(this ILogger logger, string call, string service, string missing);
 
     [LoggerMessage(1212, LogLevel.Warning,
-        "Election {Election}: hosted service {Service} is still stopping after term {Term} ended, so its stop token was cancelled. Work " +
-        "that it leaves running can overlap the next term's, even in this process. Make that work observe a cancellation token, or set " +
-        "StuckServiceAction to TerminateProcess.")]
+        "Election {Election}: hosted service {Service} was still stopping after term {Term} ended, or StopTimeout after it failed, so " +
+        "its stop token was cancelled. Work that it leaves running can overlap the next run, even in this process. Make that work " +
+        "observe a cancellation token, or set StuckServiceAction to TerminateProcess.")]
     public static partial void ServiceStopForced(this ILogger logger, string election, string service, long term);
 
     [LoggerMessage(1213, LogLevel.Critical,

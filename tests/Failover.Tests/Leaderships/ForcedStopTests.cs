@@ -28,7 +28,7 @@ public sealed class ForcedStopTests
         await harness.Orders.Runners.Single().Idle.SoonAsync();
         Assert.True(forced.IsCancellationRequested);
         Assert.Empty(harness.Logs.Of(1203));
-        await harness.Logs.WaitForAsync(1212, "hosted service Bus is still stopping after term 1");
+        await harness.Logs.WaitForAsync(1212, "hosted service Bus was still stopping after term 1");
     }
 
     [Fact]

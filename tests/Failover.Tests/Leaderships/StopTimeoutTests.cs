@@ -25,7 +25,7 @@ public sealed class StopTimeoutTests
         await harness.Time.PassAsync(StopTimeout);
         Assert.Equal("resign orders 1 ServiceFailed: leader service Worker failed: IOException: denied", await harness.Driver.NextAsync());
         Assert.False(harness.Orders.Leadership!.Token.IsCancellationRequested);
-        Assert.Equal([1202], ServiceWarnings(harness));
+        Assert.Equal([1202, 1212], ServiceWarnings(harness));
     }
 
     [Fact]

@@ -124,7 +124,7 @@ public sealed class HostParityTests : IAsyncDisposable
         foreach (var shape in _shapes.Where(shape => ServiceShapes.GivingUp.Contains(shape.Name)))
         {
             await shape.WaitAsync(instance, probe => probe.WasDisposedWhileBusy);
-            await _logs.WaitForAsync(1212, $"{shape.Name} is still stopping after term {instance + 1}");
+            await _logs.WaitForAsync(1212, $"{shape.Name} was still stopping after term {instance + 1}");
         }
 
         _longItems[instance].SetResult();
