@@ -131,6 +131,7 @@ public sealed class StuckServiceTableTests
             && stuck.HoldsLeadership == holdsLeadership);
         var explanation = await cluster.Operations.ExplainAsync(StuckCluster.Key, TestContext.Current.CancellationToken);
         Assert.StartsWith("A leader service is stuck on a: Relay of", explanation!.Details[0], StringComparison.Ordinal);
+        Assert.Equal(holdsLeadership, explanation.Summary.EndsWith("its leader service Relay is stuck.", StringComparison.Ordinal));
     }
 
     private static async Task<Alert> AssertOnlyNotifiedAsync(StuckCluster cluster)

@@ -92,6 +92,11 @@ internal sealed class ElectionExplainer(
     {
         if (election.Leader is { } leader)
         {
+            if (stuckServices.Summary.FirstOrDefault(one => one.Election == election.Name && one.Term == election.Term) is { } stuck)
+            {
+                return $"{leader.Member} leads in term {election.Term}, but its leader service {stuck.Service} is stuck.";
+            }
+
             var how = election.IsForced ? " by force" : "";
             return $"{leader.Member} leads in term {election.Term}: "
                 + $"it was promoted{how} to fill the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";

@@ -28,7 +28,7 @@ internal sealed class StuckServiceAlertWatch
     {
         Event = Alert.ServiceStuckResolved,
         Text = status.Members.Any(known => known.Name == member && known.Session is not null)
-            ? $"The leader services that were stuck on {member} have ended."
+            ? $"{member} no longer reports the leader services that were stuck."
             : $"{member}, which had a stuck leader service, has stopped or is unreachable, and no longer leads.",
     };
 }
