@@ -18,8 +18,11 @@ internal static class UnattendedElections
         return state.Elections.Values.FirstOrDefault(election =>
             election.IsVacant
             && election.Candidates.GetValueOrDefault(self.Member)?.Process == self.Process
-            && (!election.HasUnplannedVacancy || !HasEligibleCandidate(state, election)));
+            && (election.Term == 0 || AwaitsPlannedSuccessor(election) || !HasEligibleCandidate(state, election)));
     }
+
+    /// <summary>A pause can last for days, during which every starting member would be eligible for its other elections.</summary>
+    private static bool AwaitsPlannedSuccessor(ElectionState election) => !election.HasUnplannedVacancy && election.Pause is null;
 
     private static bool HasEligibleCandidate(ClusterState state, ElectionState election) =>
         election.Candidates.Values.Where(state.IsLive).Any(candidate => Eligibility.Check(state, election, candidate.Member) is null);

@@ -135,6 +135,26 @@ public sealed class StartingReplicaTests : IDisposable
     }
 
     [Fact]
+    public async Task The_planned_vacancy_of_a_paused_election_does_not_make_a_cold_replica_eligible()
+    {
+        await using var cluster = CreateJoined(failover => failover.AddElection(Orders).AddElection("billing"), Prefer("c"));
+        await StartLeaderAndStandbyAsync(cluster);
+        await cluster.WaitForLeaderAsync("billing");
+        var operations = cluster["n1"].Operations();
+        await operations.ExecuteAsync(new OperatorCommand.PauseElection("billing", null, MaintainedCluster.Note("alice")), Token);
+        await cluster.StopAsync("a");
+        await cluster.WaitForLeaderAsync(Orders, afterTerm: 1);
+        await JoinColdAsync(cluster, "c", Orders);
+        await cluster.JoinAsync("d");
+        await WaitForRankAsync(cluster, Orders, "d");
+
+        await cluster.CrashAsync("b");
+
+        Assert.Equal("d", (await cluster.WaitForLeaderAsync(Orders, afterTerm: 2)).Name);
+        Assert.Null(operations.FindElection("billing")!.Leader);
+    }
+
+    [Fact]
     public async Task The_vacancy_of_another_application_does_not_make_a_cold_replica_eligible()
     {
         await using var cluster = CreateJoined(
