@@ -13,4 +13,7 @@ internal sealed record RankedCandidate(SessionId Session, int Priority, long Pos
 
     /// <inheritdoc cref="Elections.FailureHistory.LastFailedTermOf" />
     public long LastFailedTerm { get; init; }
+
+    /// <summary>Whether it caused the vacancy by becoming unhealthy. Its checks may pass only because it no longer leads.</summary>
+    public bool WasUnhealthyLeader { get; init; }
 }

@@ -4,8 +4,8 @@ namespace Failover.Promotion;
 
 /// <summary>
 /// The candidates of an election, ranked by priority, then reported position, then not being starved, then no or the oldest failure in
-/// the current run of service failures, then fewest partitions of the same set, then fewest leaderships, then not being the coordinator (so
-/// that one crash does not affect both roles), then name.
+/// the current run of service failures, then not having caused the vacancy by being unhealthy, then fewest partitions of the same set, then
+/// fewest leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
 /// </summary>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
@@ -33,6 +33,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                     + tracker.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
                 IsStarved = !ignoresStarvation && tracker.IsStarved(session),
                 LastFailedTerm = FailureHistory.LastFailedTermOf(election, candidate.Member),
+                WasUnhealthyLeader = election is { IsVacant: true, Cause: VacancyCause.Unhealthy } && election.Last?.Leader == session,
             });
         }
 
@@ -80,6 +81,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         order = order != 0 ? order : right.Position.CompareTo(left.Position);
         order = order != 0 ? order : left.IsStarved.CompareTo(right.IsStarved);
         order = order != 0 ? order : left.LastFailedTerm.CompareTo(right.LastFailedTerm);
+        order = order != 0 ? order : left.WasUnhealthyLeader.CompareTo(right.WasUnhealthyLeader);
         order = order != 0 || set is null
             ? order
             : tracker.PartitionsOf(set, left.Session.Member).CompareTo(tracker.PartitionsOf(set, right.Session.Member));

@@ -229,6 +229,20 @@ public sealed class DecisionTests
     }
 
     [Fact]
+    public void An_unhealthy_leader_that_recovers_while_it_releases_is_still_replaced()
+    {
+        var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
+        coordinator.Renew("a", unfit: "no progress");
+        coordinator.CommitAll();
+        coordinator.Renew("a");
+        coordinator.CommitAll();
+
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.Unhealthy, "no progress", 0));
+
+        Assert.Contains(coordinator.Commit(), command => command is Command.Promote { Leader.Member: "b" });
+    }
+
+    [Fact]
     public void A_leaving_member_is_not_promoted()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("c"));

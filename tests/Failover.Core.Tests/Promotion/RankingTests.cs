@@ -61,6 +61,26 @@ public sealed class RankingTests
     }
 
     [Fact]
+    public void A_leader_that_was_unhealthy_ranks_behind_its_equals_for_that_vacancy_only()
+    {
+        _facts.Leaderships["c"] = 5;
+        var builder = ThreeCandidates();
+        AssertOrder(builder.RunTerm("a", 70, VacancyCause.Unhealthy), "b", "c", "a");
+        AssertOrder(builder.Lead("b"), "a", "b", "c");
+        AssertOrder(builder.Apply(new Command.Vacate("e", 2, VacancyCause.HandedOver, null, 0)), "a", "b", "c");
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0, 10)]
+    public void A_leader_that_was_unhealthy_keeps_the_rank_of_its_priority_or_position(int priority, long position)
+    {
+        _facts.Positions["c"] = position;
+        var builder = ThreeCandidates().Apply(new Command.Register(Id("c"), [new Registration("e", priority, PromotionPolicy.Automatic)]));
+        AssertOrder(builder.RunTerm("c", 70, VacancyCause.Unhealthy), "c", "a", "b");
+    }
+
+    [Fact]
     public void Members_whose_service_failed_rank_last_with_the_oldest_failure_first()
     {
         _facts.Leaderships["c"] = 5;
