@@ -1,3 +1,5 @@
+using Failover.Raft;
+
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>
@@ -111,6 +113,11 @@ public sealed class StarvationTests
         await using var cluster = new StarvingCluster();
         cluster.StartVoters();
         cluster.Join("many", copies: ManyMembers);
+        await cluster.SettleAsync();
+
+        // Starting this many members can raise the election timeouts, and the resignation would then come too late for the leases.
+        var backoffDuration = ElectionBackoff.StablePeriod * Math.Log2(ElectionBackoff.MaxFactor);
+        await Task.Delay(backoffDuration, TimeProvider.System, TestContext.Current.CancellationToken);
         await cluster.SettleAsync();
 
         await StarveCoordinatorAsync(cluster, CoordinatorSpike);
