@@ -83,7 +83,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
     {
         await using var view = await chromium.OpenAsync();
         var page = await OpenAsync(view);
-        Assert.Equal(202, await PostAsync(page, $"faults/{fault}", $$"""{ "seconds": {{seconds}} }"""));
+        await page.InjectAsync(fault, $$"""{ "seconds": {{seconds}} }""");
         Assert.Equal(409, await PostAsync(page, "start-over", "{}"));
         await Expect(page.Page.Locator("#story")).ToContainTextAsync(logged);
         await page.SettleAsync();

@@ -134,11 +134,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
     [InlineData("cut-leader", "The leader was partitioned", "Wrong: back within 30 s")]
     public async Task A_surprise_is_hidden_until_the_class_has_decided(string fault, string revealed, string verdict)
     {
-        const string Post = """
-            async path => (await fetch(path, {
-              method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{ "seconds": 120, "isSecret": true }' })).status
-            """;
-        Assert.Equal(202, await _page.Page.EvaluateAsync<int>(Post, $"faults/{fault}"));
+        await _page.InjectAsync(fault, """{ "seconds": 120, "isSecret": true }""");
         await Expect(_page.Automatic.Locator(".cover")).ToBeVisibleAsync();
         await Expect(_page.Approval.Locator(".members .hurt")).ToContainTextAsync("unresponsive");
         foreach (var card in new[] { _page.Request, _phones[0].Page.Locator("section:not([hidden])") })

@@ -106,6 +106,25 @@ internal sealed class ComparisonView(WatchedPage view)
         while (await WhichAsync(result, rejected) != result);
     }
 
+    /// <summary>Starts a fault with arguments that the page does not offer. Like Run, it waits while a cluster is recovering.</summary>
+    public Task InjectAsync(string key, string body) => Eventually.TrueAsync("a cluster is still recovering", async () =>
+    {
+        const string Post = """
+            async ([path, body]) => {
+              const response = await fetch(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+              return response.status === 202 ? null : `${response.status} ${await response.text()}`;
+            }
+            """;
+        await SettleAsync();
+        if (await Page.EvaluateAsync<string?>(Post, new[] { $"faults/{key}", body }) is not { } rejection)
+        {
+            return true;
+        }
+
+        Assert.Matches("^409 .*Run waits", rejection);
+        return false;
+    });
+
     /// <summary>Steps through the open replay from its start, and calls an action with the number of each step.</summary>
     public async Task StepThroughAsync(Func<int, Task> inspect)
     {
