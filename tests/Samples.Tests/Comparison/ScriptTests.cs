@@ -125,7 +125,7 @@ public sealed class ScriptTests : IDisposable
         var loads = html.Replace("'http://www.w3.org/2000/svg'", "", StringComparison.Ordinal);
         Assert.DoesNotContain("http:", loads, StringComparison.Ordinal);
         Assert.DoesNotContain("https:", loads, StringComparison.Ordinal);
-        Assert.Equal(3, html.Split("<svg").Length - 1);
+        Assert.Equal(3, html.Split("role=\"img\"").Length - 1);
         var markdown = await File.ReadAllTextAsync(Path.Combine(output, "report.md"), TestContext.Current.CancellationToken);
         Assert.Contains("| Crash <b> | Automatic |", markdown, StringComparison.Ordinal);
         Assert.Contains("## Yearly projection from the measurements and assumptions", markdown, StringComparison.Ordinal);
