@@ -47,7 +47,9 @@ internal sealed class OutboxReplica : IAsyncDisposable
 
     public Task WaitForLogAsync(string text) => Eventually.TrueAsync(() => HasLogged(text), () => Output);
 
-    public Task WaitForStartAsync() => WaitForLogAsync("Application started");
+    /// <summary>A start is CPU-bound, and can take over a minute while other tests run their clusters.</summary>
+    public Task WaitForStartAsync() =>
+        Eventually.TrueAsync($"{Name} has not started", () => Task.FromResult(HasLogged("Application started")), 3 * Eventually.Limit);
 
     /// <summary>Returns the id of the acknowledged order, or null if the request failed.</summary>
     public async Task<Guid?> TryOrderAsync(CancellationToken cancellationToken)
