@@ -55,6 +55,13 @@ public sealed class MassTransitTests
 
         await cluster.RunTermsAsync(async (leader, standby, term) =>
         {
+            if (term == 1)
+            {
+                // MassTransit completes its start before it updates its health, so a member's first check can still log an error.
+                leader.Log.Clear();
+                standby.Log.Clear();
+            }
+
             await Shipper.PublishAsync(leader, term);
             Assert.Equal(leader.Name, await work.WaitForCompletionAsync(term));
 
