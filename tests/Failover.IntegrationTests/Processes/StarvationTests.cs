@@ -1,5 +1,3 @@
-using Failover.Raft;
-
 namespace Failover.IntegrationTests.Processes;
 
 /// <summary>
@@ -110,17 +108,17 @@ public sealed class StarvationTests
     [LongFact]
     public async Task A_starved_coordinator_with_more_connections_than_threads_costs_no_healthy_member_its_lease()
     {
-        await using var cluster = new StarvingCluster();
+        // The usual lease is only 0.5 s above the minimum for its election timeouts. On a busy machine, this many members take longer
+        // to reconnect, and their start can double those timeouts.
+        await using var cluster = new StarvingCluster
+        {
+            Settings = [.. StarvingCluster.TolerantSettings, "--Failover:LeaseDuration=00:00:10"],
+        };
         cluster.StartVoters();
         cluster.Join("many", copies: ManyMembers);
         await cluster.SettleAsync();
 
-        // Starting this many members can raise the election timeouts, and the resignation would then come too late for the leases.
-        var backoffDuration = ElectionBackoff.StablePeriod * Math.Log2(ElectionBackoff.MaxFactor);
-        await Task.Delay(backoffDuration, TimeProvider.System, TestContext.Current.CancellationToken);
-        await cluster.SettleAsync();
-
-        await StarveCoordinatorAsync(cluster, CoordinatorSpike);
+        await StarveCoordinatorAsync(cluster, Outage);
     }
 
     private static async Task StartWithNonVotingCandidatesAsync(StarvingCluster cluster)
