@@ -116,7 +116,7 @@ internal static class PromotionRules
     /// <summary>Counts open proposals as leaderships, so that requests that open together do not all propose the same member.</summary>
     private static RankedCandidate FindLeastProposed(RankedCandidate[] open, RankedCandidate best) => open
         .Where(candidate => (candidate.Priority, candidate.Position, candidate.IsStarved) == (best.Priority, best.Position, best.IsStarved))
-        .Where(candidate => candidate.LastFailedTerm == best.LastFailedTerm)
+        .Where(candidate => candidate.LastFailedTerm == best.LastFailedTerm && candidate.WasUnhealthyLeader == best.WasUnhealthyLeader)
         .MinBy(candidate => candidate.ExpectedLoad)!;
 
     public static bool IsBuiltIn(PromotionPolicy policy) =>

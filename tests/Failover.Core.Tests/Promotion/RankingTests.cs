@@ -118,6 +118,21 @@ public sealed class RankingTests
         Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.RequestApproval>(decision).Session);
     }
 
+    [Theory]
+    [InlineData(0, "c")]
+    [InlineData(10, "a")]
+    public void A_request_proposes_the_least_busy_standby_unless_the_recovered_leader_is_ahead(long position, string proposed)
+    {
+        _facts.Positions["a"] = position;
+        _facts.Leaderships["b"] = 5;
+        _facts.Leaderships["c"] = 4;
+        var builder = ThreeCandidates().RunTerm("a", 70, VacancyCause.Unhealthy).Under(Approved());
+
+        var decision = PromotionRules.Decide(builder.State, builder.Election, Ranking.Of(builder.State, builder.Election, _facts));
+
+        Assert.Equal(Id(proposed), Assert.IsType<PromotionDecision.RequestApproval>(decision).Session);
+    }
+
     [Fact]
     public void Every_exclusion_carries_its_reason()
     {
