@@ -58,6 +58,7 @@ public sealed class MassTransitTests
             if (term == 1)
             {
                 // MassTransit completes its start before it updates its health, so a member's first check can still log an error.
+                Assert.All(cluster.Errors, error => Assert.Contains("masstransit-bus", error, StringComparison.Ordinal));
                 leader.Log.Clear();
                 standby.Log.Clear();
             }
