@@ -144,6 +144,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
         }
     }
 
+    /// <summary>With this seed, the survivor is paused until the faults end, while an injected crash is still pending.</summary>
+    [Fact]
+    public void A_pending_crash_ends_with_the_other_faults_of_a_recovery() => Assert.Null(RecoveryRun.Run(615_950_771));
+
     [Fact]
     public void Terms_rise_while_an_election_is_removed_and_created_again()
     {

@@ -69,6 +69,7 @@ internal static class RecoveryRun
         foreach (var host in world.Hosts)
         {
             world.StartProcess(host);
+            host.Process?.CrashAfterOutputs = null;
         }
 
         Advance(Timeout);
