@@ -3,8 +3,8 @@ namespace Failover;
 /// <summary>What happens when a leader service does not stop.</summary>
 /// <remarks>
 /// A service is stuck if it still runs <see cref="ElectionOptions.StopTimeout"/> after it failed or was asked to stop. No action ends a
-/// healthy member's planned stop, such as a handover, unless a service of that term has failed and has not restarted. A shutdown that is
-/// in progress keeps its time limits.
+/// healthy member's planned stop, such as a handover, unless a service of that term has failed and has not restarted. A term whose
+/// <see cref="ElectionOptions.ProgressTimeout"/> is overdue also counts as failed. A shutdown in progress keeps its time limits.
 /// </remarks>
 public enum StuckServiceAction
 {

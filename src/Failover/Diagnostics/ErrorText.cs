@@ -32,7 +32,21 @@ internal static partial class ErrorText
 
     /// <summary>Masks first, because truncation could remove the character by which a credential is recognized.</summary>
     private static string Describe(Exception error, int maxLength) =>
-        $"{error.GetType().Name}: {PlainText.Shorten(Mask(error.Message), maxLength)}";
+        $"{error.GetType().Name}: {PlainText.Shorten(Mask(ReadMessage(error)), maxLength)}";
+
+    private static string ReadMessage(Exception error)
+    {
+        try
+        {
+            return error.Message;
+        }
+#pragma warning disable CA1031 // The application's exception type may override Message, and the failure must still be reported.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+            return "The exception's message could not be read.";
+        }
+    }
 
     /// <summary>
     /// A secret value in a connection string or a query, or the user information of a URL. Only some keys are secret, and an operator needs

@@ -19,7 +19,10 @@ internal sealed class FailedHost(
     public bool CanStop => lifetime is not null;
 
     /// <summary>Whether the host has been asked to stop, for any reason.</summary>
-    public bool IsStopping => lifetime?.ApplicationStopping.IsCancellationRequested == true;
+    public bool IsStopping => Stopping.IsCancellationRequested;
+
+    /// <summary>The host's <c>ApplicationStopping</c> token. A callback of the application can delay any other callback on it.</summary>
+    public CancellationToken Stopping { get; } = lifetime?.ApplicationStopping ?? CancellationToken.None;
 
     // Matched by name to avoid a dependency on Microsoft.Extensions.Hosting.WindowsServices.
     private bool IsWindowsService

@@ -20,7 +20,7 @@ internal sealed class HandlerPump
     private readonly CancellationTokenSource _stopping = new();
     private readonly ILeadershipHandler _handler;
     private readonly FailoverMetrics _metrics;
-    private readonly RepeatedExceptions _repeats;
+    private readonly RepeatedErrors _repeats;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly Task _pump;
@@ -29,7 +29,7 @@ internal sealed class HandlerPump
 
     /// <summary>Starts the pump.</summary>
     public HandlerPump(
-        ILeadershipHandler handler, FailoverMetrics metrics, RepeatedExceptions repeats, TimeProvider timeProvider, ILogger logger)
+        ILeadershipHandler handler, FailoverMetrics metrics, RepeatedErrors repeats, TimeProvider timeProvider, ILogger logger)
     {
         _handler = handler;
         _metrics = metrics;

@@ -30,20 +30,23 @@ internal sealed class StuckServiceGuard(
     /// <summary>Applies the configured action to a stuck run that holds up the leadership of an unhealthy or failed leader.</summary>
     public void ReplaceLeader(ServiceRun run)
     {
+        var reason = run.Leadership.IsProgressOverdue
+            ? "Leadership.ReportProgress was not called within ProgressTimeout"
+            : "this member is unhealthy or a service of that term has failed";
         switch (run.Options.StuckServiceAction)
         {
             case StuckServiceAction.TerminateProcess:
-                EndTerm(run, timeout: TimeSpan.Zero);
+                EndTerm(run, reason, timeout: TimeSpan.Zero);
                 break;
             case StuckServiceAction.StopHost when host.CanStop:
-                EndTerm(run, settings.MaxStopTime);
-                StopHost(run);
+                EndTerm(run, reason, settings.MaxStopTime);
+                StopHost(run, reason);
                 break;
         }
     }
 
     /// <summary>Terminates the process after the timeout, or before its session can expire, unless the term's services end first.</summary>
-    private void EndTerm(ServiceRun run, TimeSpan timeout)
+    private void EndTerm(ServiceRun run, string reason, TimeSpan timeout)
     {
         var leadership = run.Leadership;
         var deadline = watchdog.DeadlineAfter(timeout);
@@ -51,10 +54,10 @@ internal sealed class StuckServiceGuard(
         TerminateAt(
             () => leadership.ServicesEnded.IsCompleted ? null : Math.Min(deadline, leadership.TerminateWithSessionAt),
             run,
-            $"is stuck in term {leadership.Term}");
+            $"is stuck in term {leadership.Term}, and {reason}");
     }
 
-    private void StopHost(ServiceRun run)
+    private void StopHost(ServiceRun run, string reason)
     {
         if (Interlocked.Exchange(ref _hasStoppedHost, true))
         {
@@ -63,7 +66,7 @@ internal sealed class StuckServiceGuard(
 
         // A callback can block the host's stop. Meanwhile, a new session would let a successor start alongside the stuck service.
         driver.BeginShutdown();
-        _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term);
+        _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term, reason);
         host.Stop($"Leader service {run.Service} is stuck.");
     }
 

@@ -77,7 +77,7 @@ internal sealed class StuckServiceTracker(
 
         return action == StuckServiceAction.Report
             ? $"{keepsLeading} To replace an unhealthy or failed leader automatically, set StuckServiceAction to StopHost."
-            : $"{keepsLeading} {action} applies if the member is unhealthy or a service of this term has failed.";
+            : $"{keepsLeading} {action} applies if the member is unhealthy, or this term has failed or exceeds its ProgressTimeout.";
     }
 
     private async Task PollAsync()
@@ -110,7 +110,8 @@ internal sealed class StuckServiceTracker(
         {
             // A shutdown keeps its time limits. One that StopHost began also covers the services that become stuck a moment later.
             var mayAct = !isShuttingDown || (guard.HasStoppedHost && entry.Run.Options.StuckServiceAction == StuckServiceAction.StopHost);
-            if (mayAct && entry.Run.Leadership.IsHeld && IsBroken(entry.Run.Leadership))
+            var leadership = entry.Run.Leadership;
+            if (mayAct && leadership.IsHeld && (IsBroken(leadership) || leadership.IsProgressOverdue))
             {
                 entry.IsActionApplied = true;
                 guard.ReplaceLeader(entry.Run);
@@ -128,10 +129,12 @@ internal sealed class StuckServiceTracker(
             {
                 entry.StuckFor = time.GetElapsedTime(entry.StuckAt, now);
                 entry.IsPlannedStop &= entry.Run.Leadership.IsHeld && !IsBroken(entry.Run.Leadership);
+                entry.IsProgressOverdue = entry.Run.Leadership.IsProgressOverdue;
             }
         }
 
-        driver.ReportStuckServices([.. entries.Select(entry => new StuckRun(Describe(entry), entry.StuckFor, entry.IsPlannedStop))]);
+        driver.ReportStuckServices(
+            [.. entries.Select(entry => new StuckRun(Describe(entry), entry.StuckFor, entry.IsPlannedStop && !entry.IsProgressOverdue))]);
     }
 
     private bool IsBroken(HeldLeadership leadership) => !driver.IsHealthy || leadership.HasFailedService;
@@ -170,6 +173,9 @@ internal sealed class StuckServiceTracker(
 
         /// <summary>Never becomes true again, so that changing health cannot resolve and repeat a notification.</summary>
         public bool IsPlannedStop { get; set; }
+
+        /// <summary>A planned stop counts as failed only while this is true.</summary>
+        public bool IsProgressOverdue { get; set; }
 
         public bool IsActionApplied { get; set; }
     }

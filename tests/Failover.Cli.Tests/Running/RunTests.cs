@@ -31,6 +31,7 @@ public sealed class RunTests : ProcessTests
     [InlineData("run jobs -- ~/server", "'~' is not expanded")]
     [InlineData("run jobs -- sh+work.sh", "pass the program and each argument separately")]
     [InlineData("run jobs --Failover:Witness=true -- sh", "a witness never leads")]
+    [InlineData("run jobs --Failover:Elections:jobs:ProgressTimeout=00:01:00 -- sh", "a program cannot report progress")]
     [InlineData("run --Failover:LeaseDuraton 00:00:05 jobs -- sh", "did you mean LeaseDuration?")]
     public async Task Bad_input_is_a_usage_error_that_names_the_cause(string line, string message)
     {

@@ -67,6 +67,7 @@ public sealed class BindingTests
             ("Quarantine:AfterServiceFailure", "00:00:08"),
             ("Elections:orders:Priority", "10"),
             ("Elections:orders:StopTimeout", "00:00:09"),
+            ("Elections:orders:ProgressTimeout", "00:01:00"),
             ("Elections:orders:ServiceFailureAction", "Restart"),
             ("Elections:orders:StuckServiceAction", "TerminateProcess"),
         ];
@@ -95,6 +96,7 @@ public sealed class BindingTests
 
         var orders = settings.Elections["orders"];
         Assert.Equal((10, TimeSpan.FromSeconds(9)), (orders.Priority, orders.StopTimeout));
+        Assert.Equal(TimeSpan.FromMinutes(1), orders.ProgressTimeout);
         Assert.Equal(ServiceFailureAction.Restart, orders.ServiceFailureAction);
         Assert.Equal(StuckServiceAction.TerminateProcess, orders.StuckServiceAction);
     }

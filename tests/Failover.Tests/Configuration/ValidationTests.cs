@@ -30,6 +30,8 @@ public sealed class ValidationTests
     [InlineData("Elections:my orders:Priority", "1", $"an election's name {NameRule}")]
     [InlineData("Elections:orders:Priority", "1001", "must be from -1000 to 1000.")]
     [InlineData("Elections:orders:StopTimeout", "02:00:00", "must be from 0 ms to 01:00:00.")]
+    [InlineData("Elections:orders:ProgressTimeout", "00:00:00", "must be from 1 s to 01:00:00.")]
+    [InlineData("Elections:orders:ProgressTimeout", "02:00:00", "must be from 1 s to 01:00:00.")]
     [InlineData("Elections:orders:MaxRestartDelay", "02:00:00", "must be from 1 ms to 01:00:00.")]
     [InlineData("OperationTimeout", "00:06:00", "must be from 100 ms to 00:05:00.")]
     [InlineData("PolicyTimeout", "00:00:00", "must be from 1 ms to 00:05:00.")]

@@ -12,6 +12,17 @@ namespace Failover.Tests.Leaderships;
 public sealed class ServiceFailureTests
 {
     [Fact]
+    public async Task An_exception_whose_message_cannot_be_read_still_ends_the_term()
+    {
+        await using var harness = Harness.Create(failover => failover.AddLeaderService<ScriptedService>(Harness.Election));
+        harness.Script.Body = (_, _) => throw new UnreadableException();
+
+        harness.Elect(term: 1);
+
+        Assert.Matches("^resign orders 1 ServiceFailed: .* UnreadableException", await harness.Driver.NextAsync());
+    }
+
+    [Fact]
     public async Task By_default_a_failed_service_resigns()
     {
         await using var harness = CreateHarness();
@@ -227,4 +238,9 @@ public sealed class ServiceFailureTests
 
     private static Harness CreateHarness(Action<ElectionOptions>? configure = null) =>
         Harness.Create(builder => builder.AddLeaderService<ScriptedService>("orders"), configure);
+
+    private sealed class UnreadableException : Exception
+    {
+        public override string Message => throw new InvalidOperationException("The response was disposed of.");
+    }
 }

@@ -116,7 +116,7 @@ public sealed class ServiceScopeTests
             await harness.Driver.NextAsync();
         }
 
-        harness.Time.Advance(RepeatedExceptions.Window);
+        harness.Time.Advance(RepeatedErrors.Window);
 
         Assert.Collection(
             harness.Logs.Of(1202),

@@ -98,6 +98,13 @@ internal sealed class Harness : IAsyncDisposable
         Orders.OnLeadershipBegan(term, lease);
     }
 
+    /// <summary>Makes this member the leader, with a lease that outlasts the test.</summary>
+    public HeldLeadership ElectWithLongLease(long term)
+    {
+        Elect(term, new SessionLease(Time, Time.GetTimestampIn(TimeSpan.FromDays(1)), Margin));
+        return (HeldLeadership)Orders.Leadership!;
+    }
+
     public static ElectionSnapshot Snapshot(long term, string? leader, bool isSelf = false) => new()
     {
         Election = Election,

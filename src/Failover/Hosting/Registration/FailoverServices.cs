@@ -163,7 +163,7 @@ internal static class FailoverServices
             provider.GetRequiredService<HostOwner>(), Clock(provider), Logger(provider, LogCategories.HostStart)));
         services.AddSingleton<RootServices>();
         services.AddScoped<ElectionScope>();
-        services.AddSingleton<RepeatedExceptions>();
+        services.AddSingleton<RepeatedErrors>();
         services.AddSingleton<ForcedStop>();
         services.AddSingleton<StuckServiceGuard>();
         services.AddSingleton<StuckServiceTracker>();

@@ -8,12 +8,13 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Leaderships;
 
 /// <summary>
-/// Counts the exceptions that repeat a recent one of another election, as when a database fails under hundreds of keys. Thread-safe.
+/// Counts the exceptions and missed progress deadlines that repeat a recent one of another election, as when a database fails under
+/// hundreds of keys. Thread-safe.
 /// </summary>
-internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider, GuardedLoggerFactory loggers)
+internal sealed class RepeatedErrors([FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider, GuardedLoggerFactory loggers)
     : IDisposable
 {
-    /// <summary>How long after the first exception of a kind the others are counted.</summary>
+    /// <summary>How long after the first error of a kind the others are counted.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
@@ -27,7 +28,41 @@ internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] 
     public bool TryCount(string source, string election, Exception error)
     {
         var cause = error.GetBaseException();
-        var kind = new Kind(source, error.GetType(), cause.GetType(), cause.StackTrace?.Split('\n', 2)[0]);
+        var kind = new ExceptionKind(source, error.GetType(), cause.GetType(), cause.StackTrace?.Split('\n', 2)[0]);
+        if (!TryCount(kind, election))
+        {
+            return false;
+        }
+
+        if (_logger.IsEnabled(LogLevel.Debug))
+        {
+            var printable = LogText.Of(error);
+            _logger.ExceptionRepeated(printable, election, source);
+        }
+
+        return true;
+    }
+
+    /// <summary>Counts a missed progress deadline if the same services have just missed one. Otherwise the caller logs it.</summary>
+    public bool TryCountMiss(string services, string election) => TryCount(new MissKind(services), election);
+
+    /// <summary>Logs the counts that are still open.</summary>
+    public void Dispose()
+    {
+        Kind[] kinds;
+        lock (_gate)
+        {
+            kinds = [.. _open.Keys];
+        }
+
+        foreach (var kind in kinds)
+        {
+            Close(kind);
+        }
+    }
+
+    private bool TryCount(Kind kind, string election)
+    {
         lock (_gate)
         {
             if (!_open.TryGetValue(kind, out var repeats))
@@ -44,28 +79,7 @@ internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] 
             repeats.Others.Add(election);
         }
 
-        if (_logger.IsEnabled(LogLevel.Debug))
-        {
-            var printable = LogText.Of(error);
-            _logger.ExceptionRepeated(printable, election, source);
-        }
-
         return true;
-    }
-
-    /// <summary>Logs the counts that are still open.</summary>
-    public void Dispose()
-    {
-        Kind[] kinds;
-        lock (_gate)
-        {
-            kinds = [.. _open.Keys];
-        }
-
-        foreach (var kind in kinds)
-        {
-            Close(kind);
-        }
     }
 
     private void Close(Kind kind)
@@ -86,11 +100,23 @@ internal sealed class RepeatedExceptions([FromKeyedServices(FailoverClock.Key)] 
         }
 
         var names = NameList.Of([.. repeats.Others.Select(ElectionNames.Display)]);
-        _logger.ExceptionsCounted(kind.Source, kind.Type.Name, ElectionNames.Display(repeats.First), repeats.Others.Count, names);
+        var first = ElectionNames.Display(repeats.First);
+        if (kind is ExceptionKind exception)
+        {
+            _logger.ExceptionsCounted(exception.Source, exception.Type.Name, first, repeats.Others.Count, names);
+        }
+        else
+        {
+            _logger.MissesCounted(first, repeats.Others.Count, names);
+        }
     }
 
+    private abstract record Kind;
+
+    private sealed record MissKind(string Services) : Kind;
+
     /// <summary>Excludes the message, which often names the key.</summary>
-    private sealed record Kind(string Source, Type Type, Type Cause, string? ThrownAt);
+    private sealed record ExceptionKind(string Source, Type Type, Type Cause, string? ThrownAt) : Kind;
 
     private sealed record Repeats(string First, ITimer Timer)
     {

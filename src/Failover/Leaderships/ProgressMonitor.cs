@@ -1,0 +1,79 @@
+using System.Globalization;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>Resigns a term of one election when it misses its <see cref="ProgressDeadline"/>.</summary>
+internal sealed class ProgressMonitor(
+    TimeSpan timeout,
+    IReadOnlyList<LeaderServiceRunner> runners,
+    IMemberDriver driver,
+    FailedHost host,
+    RepeatedErrors repeats,
+    FailoverMetrics metrics,
+    TimeProvider time,
+    ILogger logger)
+{
+    public ProgressDeadline CreateDeadline(SessionLease lease) => new(timeout, lease.TimeProvider);
+
+    /// <summary>Runs until the term misses its deadline or is asked to stop. Then <see cref="StuckServiceTracker"/> takes over.</summary>
+    public async Task MonitorAsync(HeldLeadership leadership)
+    {
+        var deadline = leadership.Progress!;
+        await WaitUntilOverdueAsync(leadership, deadline, host.Stopping).ConfigureAwait(false);
+        if (leadership.MayBegin && host.IsStopping)
+        {
+            // Work may already end on ApplicationStopping. The deadline still applies, because a callback can block the shutdown forever.
+            deadline.Restart();
+            await WaitUntilOverdueAsync(leadership, deadline, CancellationToken.None).ConfigureAwait(false);
+        }
+
+        if (leadership.MayBegin)
+        {
+            Resign(leadership, deadline);
+        }
+    }
+
+    /// <summary>Also returns if the term is asked to stop, or the token is cancelled.</summary>
+    private async Task WaitUntilOverdueAsync(HeldLeadership leadership, ProgressDeadline deadline, CancellationToken cancellationToken)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var remaining = deadline.Remaining;
+        while (remaining > TimeSpan.Zero && leadership.MayBegin && !cancellationToken.IsCancellationRequested)
+        {
+            // Rounded up, because a delay of less than a millisecond ends at once.
+            var due = Task.Delay(TimeSpan.FromMilliseconds(Math.Ceiling(remaining.TotalMilliseconds)), time, ended.Token);
+            await Task.WhenAny(due, leadership.StopRequested).ConfigureAwait(false);
+            remaining = deadline.Remaining;
+        }
+
+        // Releases the timer, which could otherwise outlive the term by an hour.
+        ended.Cancel();
+    }
+
+    private void Resign(HeldLeadership leadership, ProgressDeadline deadline)
+    {
+        var reason = DescribeMiss(leadership, deadline);
+        deadline.MarkMissed();
+        driver.Resign(leadership.Election, leadership.Term, VacancyCause.ServiceFailed, reason);
+        metrics.ServiceFailed(leadership.Election);
+        if (!repeats.TryCountMiss(string.Join(", ", runners.Select(runner => runner.Service)), leadership.Election))
+        {
+            logger.ProgressMissed(leadership.Election, leadership.Term, LogText.Of(reason));
+        }
+    }
+
+    private string DescribeMiss(HeldLeadership leadership, ProgressDeadline deadline)
+    {
+        if (runners.FirstOrDefault(runner => runner.IsRunningFromBefore(leadership)) is { } blocked)
+        {
+            return blocked.EarlierRunReason;
+        }
+
+        var miss = string.Create(CultureInfo.InvariantCulture, $"leader service reported no progress for {timeout.TotalSeconds:0.###} s");
+        return deadline.LastFailure is { } failure ? $"{miss}; {failure}" : miss;
+    }
+}
