@@ -23,7 +23,8 @@ public sealed record StuckService
 
     /// <summary>
     /// Whether it has been stuck for long enough to notify an operator: for the coordinator's <c>Alerts:NobodyLeadsFor</c>, and for at
-    /// least ten minutes in a healthy member's planned stop.
+    /// least ten minutes in a healthy member's planned stop. A service for which <c>StuckServiceAction</c> stops the host
+    /// is overdue at once.
     /// </summary>
     public bool IsOverdue { get; init; }
 

@@ -12,7 +12,7 @@ internal static class StuckServiceReport
     {
         var oldestFirst = runs
             .OrderByDescending(run => run.StuckFor)
-            .Select(run => run.Service with { IsOverdue = IsOverdue(run, alertDelay), CountOnMember = runs.Count });
+            .Select(run => run.Service with { IsOverdue = run.Service.IsOverdue || IsOverdue(run, alertDelay), CountOnMember = runs.Count });
 
         // The classes take turns, so that the partitions or keys of one cannot displace another.
         return

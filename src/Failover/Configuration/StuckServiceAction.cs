@@ -23,8 +23,9 @@ public enum StuckServiceAction
 
     /// <summary>
     /// The host stops with exit code 1 if a stuck service holds up a leadership, and the member is unhealthy or a service of that term has
-    /// failed. If the service outlasts that shutdown, the process is terminated before a successor can start. In all other cases, this acts
-    /// as <see cref="Report"/>, so a lost lease never ends a web application.
+    /// failed. The alert receivers are notified, but the exit does not wait for that. If the service outlasts that shutdown, the process is
+    /// terminated before a successor can start. In all other cases, this acts as <see cref="Report"/>, so a lost lease never ends a
+    /// web application.
     /// </summary>
     StopHost,
 }

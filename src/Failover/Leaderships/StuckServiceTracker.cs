@@ -121,7 +121,7 @@ internal sealed class StuckServiceTracker(
 
     private void Report(Entry[] entries)
     {
-        // Nothing becomes overdue during a shutdown, which is about to end the service.
+        // The alert delay does not advance during a shutdown, which is about to end the service.
         if (!IsShuttingDown())
         {
             var now = time.GetTimestamp();
@@ -159,6 +159,9 @@ internal sealed class StuckServiceTracker(
         Term = entry.Run.Leadership.Term,
         Since = entry.Since,
         HoldsLeadership = entry.Run.Leadership.IsHeld,
+
+        // The process exits before the alert delay has passed, and nothing else would name the service.
+        IsOverdue = entry.IsActionApplied && guard.HasStoppedHost && entry.Run.Options.StuckServiceAction == StuckServiceAction.StopHost,
     };
 
     private sealed class Entry(ServiceRun run, long stuckAt, DateTimeOffset since)

@@ -53,6 +53,6 @@ internal static class StuckServiceText
             ? $"{member} keeps the leadership until the service stops, so no successor can start."
             : "The term has ended, so the service can overlap its successor.";
         return $"{subject} stuck on {member}: {string.Join(", ", names)}{unlisted}. {effect} "
-            + $"Restart the process of {member}, unless it is only finishing a long batch.";
+            + $"Restart the process of {member}, unless it is already exiting or only finishing a long batch.";
     }
 }

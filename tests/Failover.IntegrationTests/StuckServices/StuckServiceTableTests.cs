@@ -30,12 +30,13 @@ public sealed class StuckServiceTableTests
 
     [Theory]
     [MemberData(nameof(UnplannedStops))]
-    public async Task StopHost_stops_the_host_and_terminates_a_process_that_does_not_exit(StopReason reason)
+    public async Task StopHost_notifies_and_stops_the_host_and_terminates_a_process_that_does_not_exit(StopReason reason)
     {
         await using var cluster = await StuckCluster.StartAsync(reason, StuckServiceAction.StopHost);
 
         await cluster.Stopping.CancelledAsync();
         await Eventually.TrueAsync(() => cluster.Members["b"].Election(StuckCluster.Other).IsLeader);
+        var alert = await cluster.WaitForAlertAsync(Alert.ServiceStuck);
         await cluster.Members.StopAsync("a");
 
         Assert.False(cluster.Terminated.IsCompleted);
@@ -43,7 +44,8 @@ public sealed class StuckServiceTableTests
         await cluster.WaitForSuccessorAsync();
         Assert.Equal(VacancyCause.LeaseExpired, cluster.Operations.FindElection(StuckCluster.Key)!.Cause);
         Assert.Single(cluster.Logs.Of(1213));
-        Assert.Empty(cluster.Alerts);
+        Assert.Matches("Relay of .*acme.* unless it is already exiting", alert.Text);
+        Assert.Equal([alert.Id], (await cluster.WaitForAlertAsync(Alert.ServiceStuckResolved)).Ends);
     }
 
     [Theory]

@@ -1,5 +1,4 @@
 using Failover.Leaderships;
-using Failover.Leases;
 
 namespace Failover.Tests.Leaderships;
 
@@ -32,6 +31,7 @@ public sealed class StuckLeaderTests : IAsyncDisposable
         await BecomeUnhealthyAsync();
 
         Assert.Equal(1, Environment.ExitCode);
+        Assert.True(Assert.Single(_harness.Driver.Stuck).Service.IsOverdue);
         await PollAfterAsync(MaxStopTime - TimeSpan.FromSeconds(1));
         Assert.False(await IsTerminatedAsync());
         await PollAfterAsync(TimeSpan.FromSeconds(1));
@@ -83,7 +83,7 @@ public sealed class StuckLeaderTests : IAsyncDisposable
     {
         var runs = failsFirst ? -1 : 0;
         _harness.Script.Body = (_, _) => Interlocked.Increment(ref runs) == 0 ? throw new IOException("denied") : _mayEnd.Task;
-        _harness.Elect(term: 1, new SessionLease(_harness.Time, _harness.Time.GetTimestampIn(TimeSpan.FromDays(1)), Harness.Margin));
+        _harness.ElectWithLongLease(term: 1);
         if (failsFirst)
         {
             await _harness.Time.PassAsync(TimeSpan.FromSeconds(1));
