@@ -12,7 +12,8 @@ public enum ServiceFailureAction
     /// <summary>
     /// The host hands over all its leaderships and stops. The process exits with code 1 (a Windows service without reporting that it
     /// stopped), so that a service manager or container runtime can restart it. A <c>Main</c> method that returns an exit code must return
-    /// <see cref="Environment.ExitCode"/>.
+    /// <see cref="Environment.ExitCode"/>. If the shutdown has not begun within <c>HostOptions.ShutdownTimeout</c> plus 5 s, the member
+    /// resigns as with <see cref="ResignAndQuarantine"/>.
     /// </summary>
     StopHost,
 }

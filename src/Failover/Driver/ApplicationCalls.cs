@@ -33,7 +33,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     private readonly Dictionary<string, Action<TimeSpan>> _earlyReports = new(StringComparer.Ordinal);
 
     /// <summary>Held until the shutdown, because an earlier release without a quarantine could promote this member again.</summary>
-    private readonly List<SessionMessage.Released> _fatalFailures = [];
+    private readonly Dictionary<string, SessionMessage.Released> _fatalFailures = new(StringComparer.Ordinal);
 
     private long _lastConfirmation;
     private volatile IClusterPort? _port;
@@ -92,8 +92,8 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     }
 
     /// <inheritdoc />
-    public void ReportFatalFailure(string election, long term, string reason) => Post(_ => _fatalFailures.Add(
-        new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0)));
+    public void ReportFatalFailure(string election, long term, string reason) => Post(_ => _fatalFailures[election] =
+        new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0));
 
     /// <inheritdoc />
     public void ReportStuckServices(IReadOnlyList<StuckRun> runs) => context.Inbox.Post(_ => Session.SetStuckServices(runs));
@@ -104,7 +104,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     /// <inheritdoc />
     public void BeginShutdown() => context.Inbox.Post(now =>
     {
-        foreach (var failure in _fatalFailures)
+        foreach (var failure in _fatalFailures.Values)
         {
             Session.Resign(failure.Election, failure.Term, failure.Cause, failure.Reason, failure.QuarantineMs);
         }

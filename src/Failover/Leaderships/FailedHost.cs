@@ -15,6 +15,8 @@ internal sealed class FailedHost(
     /// <summary>How long loggers get to flush before the process is terminated.</summary>
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(1);
 
+    private bool _isStopRequested;
+
     /// <summary>Whether there is a host to stop.</summary>
     public bool CanStop => lifetime is not null;
 
@@ -51,6 +53,12 @@ internal sealed class FailedHost(
         if (Environment.ExitCode == 0)
         {
             Environment.ExitCode = ExitCode;
+        }
+
+        // If a callback blocks the first request, each further one would block another thread.
+        if (Interlocked.Exchange(ref _isStopRequested, true))
+        {
+            return;
         }
 
         if (IsWindowsService)
