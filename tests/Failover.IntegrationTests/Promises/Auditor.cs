@@ -138,8 +138,8 @@ internal sealed class Auditor(
     private bool IsHeldByAnyMember(string election) => cluster.Running.Any(member => member.LeadershipOf(election) is { IsHeld: true });
 
     /// <summary>
-    /// Failing work is resolved at once by a removal, but otherwise only after a term has lasted for minutes, which
-    /// <see cref="FailingWork.FailingWorkPromiseTests"/> checks in virtual time.
+    /// A <c>service-failing</c> is resolved at once by a removal, but otherwise only after a term has lasted for minutes, which
+    /// <see cref="FailingWork.FailingWorkPromiseTests"/> and <see cref="FailingWork.OrdinaryMonthTests"/> check in virtual time.
     /// </summary>
     private bool IsResolutionDue(Notification notification)
     {
@@ -149,6 +149,11 @@ internal sealed class Auditor(
         }
 
         var existing = application.Status?.Elections.Select(election => election.Name) ?? [];
+        if (notification.ProblemEvent == Problem.LeaderLosses)
+        {
+            return IsSenderRunning(notification) && !observer.ReadLedger().LeaderLosses.Any(problem => existing.Contains(problem.Subject));
+        }
+
         var mayStillFail = observer.ReadLedger().FailingWork.Select(problem => problem.Subject).Intersect(existing);
         return IsSenderRunning(notification) && mayStillFail.All(name => Workload.Of(name) != Workload.Of(notification.Subjects[0]));
     }

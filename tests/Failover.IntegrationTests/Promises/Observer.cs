@@ -42,7 +42,7 @@ internal sealed class Observer : IAsyncDisposable
         var ledger = ReadLedger();
         var beforeFirstLeader = ReadVacancies().Where(vacancy => vacancy is { IsFirst: true, Request: 0 }).Select(vacancy =>
             new Problem("nobody-leads", vacancy.Election!, vacancy.Began) { Ended = vacancy.IsOpen ? null : vacancy.LastSeen });
-        return [.. ledger.Problems, .. ledger.FailingWork, .. beforeFirstLeader, .. _application.Problems.Read()];
+        return [.. ledger.Problems, .. ledger.FailingWork, .. ledger.LeaderLosses, .. beforeFirstLeader, .. _application.Problems.Read()];
     }
 
     /// <summary>Includes everything that any member has applied by now.</summary>

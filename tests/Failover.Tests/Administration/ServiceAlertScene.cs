@@ -42,6 +42,8 @@ internal sealed class ServiceAlertScene
 
     public void Fail(int terms, int seconds = 15) => RunTerms(seconds, Enumerable.Repeat(VacancyCause.ServiceFailed, terms));
 
+    public void Expire(int terms, int seconds = 15) => RunTerms(seconds, Enumerable.Repeat(VacancyCause.LeaseExpired, terms));
+
     public void Lead(int seconds)
     {
         Change(election =>
@@ -71,6 +73,13 @@ internal sealed class ServiceAlertScene
             ClusterTime += TimeSpan.FromSeconds(1);
             Sent.AddRange(_watches.SelectMany(watch => watch.Value.Evaluate(StatusOf(watch.Key), State, _now, ClusterTime)));
         }
+    }
+
+    /// <summary>Advances both clocks without an evaluation.</summary>
+    public void Skip(TimeSpan time)
+    {
+        _now += time;
+        ClusterTime += time;
     }
 
     private ClusterStatus StatusOf(string member) => new()

@@ -40,7 +40,7 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Voter { get; init; }
 
-    /// <summary>How many elections of a partition set or group the alert covers; null for any other alert.</summary>
+    /// <summary>How many elections of a partition set, a group or the cluster the alert covers; null for any other alert.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Count { get; init; }
 

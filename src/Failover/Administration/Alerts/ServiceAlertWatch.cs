@@ -6,12 +6,16 @@ namespace Failover.Administration;
 
 /// <summary>
 /// Decides when this member reports work that keeps failing, and its recovery. Every member tracks the incidents, and the coordinator
-/// reports them. A partition set or group has one incident for all its elections.
+/// reports them. A partition set or group has one incident for all its elections. Elections that keep losing their leader share one
+/// additional incident, because the causes affect whole members.
 /// </summary>
 internal sealed class ServiceAlertWatch
 {
     /// <summary>By election. Each is in <see cref="ServiceIncident.Failing"/> of its subject's incident.</summary>
     private readonly Dictionary<string, FailingElection> _failing = new(StringComparer.Ordinal);
+
+    /// <summary>The latest loss of each election in the incident of <see cref="ServiceIncident.AllElections"/>.</summary>
+    private readonly Dictionary<string, EndedTerm> _losses = new(StringComparer.Ordinal);
 
     /// <summary>By subject. One that has ended is kept until a coordinator has had time to resolve it.</summary>
     private readonly Dictionary<string, ServiceIncident> _incidents = new(StringComparer.Ordinal);
@@ -38,18 +42,22 @@ internal sealed class ServiceAlertWatch
 
         // Only a change can make an election fail, but it recovers as time passes.
         var reader = new RepeatedFailureReader(state, clusterTime);
-        var names = state.Elections.FindChanged(_examined);
-        names.UnionWith(_failing.Keys);
-        foreach (var name in names)
+        var changed = state.Elections.FindChanged(_examined);
+        foreach (var name in changed.Union(_failing.Keys).ToArray())
         {
-            Examine(name, state, reader, now);
+            ExamineFailures(name, state, reader, now);
+        }
+
+        foreach (var name in changed.Union(_losses.Keys).ToArray())
+        {
+            ExamineLosses(name, state, clusterTime, now);
         }
 
         _examined = state.Elections;
         return Report(status, state, reader, now);
     }
 
-    private void Examine(string name, ClusterState state, RepeatedFailureReader reader, TimeSpan now)
+    private void ExamineFailures(string name, ClusterState state, RepeatedFailureReader reader, TimeSpan now)
     {
         if (_failing.Remove(name, out var known))
         {
@@ -65,18 +73,39 @@ internal sealed class ServiceAlertWatch
             return;
         }
 
+        var incident = AddToIncident(subject, name, failures.LastFailure, now);
+        _failing.Add(name, new FailingElection(incident, failures));
+    }
+
+    private void ExamineLosses(string name, ClusterState state, DateTimeOffset clusterTime, TimeSpan now)
+    {
+        EndedTerm? earlier = _losses.TryGetValue(name, out var known) ? known : null;
+        if (state.Elections.TryGetValue(name, out var election) && LeaderLosses.FindRepeated(election, clusterTime, earlier) is { } loss)
+        {
+            _losses[name] = loss;
+            AddToIncident(ServiceIncident.AllElections, name, loss, now);
+        }
+        else if (_losses.Remove(name))
+        {
+            _incidents[ServiceIncident.AllElections].Failing.Remove(name);
+        }
+    }
+
+    private ServiceIncident AddToIncident(string subject, string election, EndedTerm latest, TimeSpan now)
+    {
         if (!_incidents.TryGetValue(subject, out var incident) || incident.EndedAt is not null)
         {
             incident = new ServiceIncident(subject, now);
             _incidents[subject] = incident;
         }
 
-        _failing.Add(name, new FailingElection(incident, failures));
-        incident.Failing.Add(name);
-        if (failures.LastFailure.EndedAt > incident.LastFailedAt)
+        incident.Failing.Add(election);
+        if (latest.EndedAt > incident.LastFailedAt)
         {
-            incident.LastFailedAt = failures.LastFailure.EndedAt;
+            incident.LastFailedAt = latest.EndedAt;
         }
+
+        return incident;
     }
 
     private List<Alert> Report(ClusterStatus status, ClusterState state, RepeatedFailureReader reader, TimeSpan now)
@@ -98,6 +127,15 @@ internal sealed class ServiceAlertWatch
                 else if (HasCoordinatorHadTime(incident.EndedAt.Value, now))
                 {
                     _incidents.Remove(subject);
+                }
+            }
+            else if (incident.IsLeaderLoss)
+            {
+                // Every coordinator sends this alert, because its predecessor may have run a release that does not.
+                if (isCoordinator && !incident.IsSent)
+                {
+                    incident.IsSent = true;
+                    alerts.Add(writer.CreateLossAlert(incident, _losses));
                 }
             }
             else if (!incident.IsReported)

@@ -30,12 +30,31 @@ internal sealed class ServiceAlertWriter(ClusterStatus status, ClusterState stat
         };
     }
 
+    public Alert CreateLossAlert(ServiceIncident incident, IReadOnlyDictionary<string, EndedTerm> losses)
+    {
+        string[] elections = [.. incident.Failing.Order(StringComparer.Ordinal)];
+        var example = elections.MaxBy(name => losses[name].EndedAt)!;
+        var loss = losses[example];
+        var summary = elections.Length == 1
+            ? "1 election keeps losing its leader"
+            : $"{elections.Length} elections keep losing their leaders";
+        var text = $"{summary}. Most recently, {AlertText.NameOf(example)} lost {loss.Member} in term {loss.Term} "
+            + $"({VacancyText.Of(loss.EndCause)}). Check that member's log. To see the terms, run: failover elections {example}";
+        return new Alert(IdOf(incident), Alert.ServiceFailing, status.ClusterId, incident.Subject, status.Member, text)
+        {
+            Count = elections.Length,
+            Elections = [.. elections.Take(Alert.MaxListed)],
+        };
+    }
+
     /// <summary>Its id differs for each incident, because nothing makes a receiver forget the id of a resolution.</summary>
     public Alert CreateResolution(ServiceIncident incident)
     {
         var ended = IdOf(incident);
         var id = $"{ended}-over-{incident.LastFailedAt.ToUnixTimeMilliseconds()}";
-        var text = DescribeEnd(incident.Subject);
+        var text = incident.IsLeaderLoss
+            ? "Every election that kept losing its leader has had a term of five minutes, or was removed."
+            : DescribeEnd(incident.Subject);
         return new Alert(id, Alert.ServiceResolved, status.ClusterId, incident.Subject, status.Member, text) { Ends = [ended] };
     }
 
@@ -46,7 +65,8 @@ internal sealed class ServiceAlertWriter(ClusterStatus status, ClusterState stat
     private string IdOf(ServiceIncident incident)
     {
         var history = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(state.Origin ?? "")), 0, 4);
-        return $"{status.ClusterId}/{incident.Subject.TrimEnd('*')}-{Alert.ServiceFailing}-{history}";
+        var problem = incident.IsLeaderLoss ? "leader-losses" : $"{incident.Subject.TrimEnd('*')}-{Alert.ServiceFailing}";
+        return $"{status.ClusterId}/{problem}-{history}";
     }
 
     private string DescribeEnd(string subject)

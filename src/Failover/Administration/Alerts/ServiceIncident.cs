@@ -1,10 +1,18 @@
 namespace Failover.Administration;
 
-/// <summary>A period in which the work of an election, or of any election of a partition set or group, keeps failing.</summary>
+/// <summary>
+/// A period in which the work of an election, or of any election of a partition set or group, keeps failing, or in which any election of
+/// the cluster keeps losing its leader.
+/// </summary>
 internal sealed class ServiceIncident(string subject, TimeSpan openedAt)
 {
-    /// <summary>The partition set or group, or else the election itself.</summary>
+    /// <summary>The subject of the incident for lost leaders. No election can have this name.</summary>
+    public const string AllElections = "*";
+
+    /// <summary>The election, its partition set or group, or <see cref="AllElections"/>.</summary>
     public string Subject => subject;
+
+    public bool IsLeaderLoss => subject == AllElections;
 
     public TimeSpan OpenedAt => openedAt;
 

@@ -18,7 +18,7 @@ internal static class AlarmChecker
             var delay = IsDelayed(alarm.Event) ? nobodyLeadsFor - ClockTolerance : TimeSpan.Zero;
             foreach (var subject in alarm.Subjects)
             {
-                if (!known[(alarm.Event, subject)].Any(problem => problem.Began <= alarm.At - delay && IsRecent(problem, alarm)))
+                if (!known[(alarm.ProblemEvent, subject)].Any(problem => problem.Began <= alarm.At - delay && IsRecent(problem, alarm)))
                 {
                     yield return $"{alarm.Event} {alarm.Id} names {subject}, which had not had that problem for {delay.TotalSeconds:F0} s";
                 }

@@ -10,6 +10,7 @@ internal sealed class AuditLedger
     private readonly List<string> _wrongRetirements = [];
     private readonly List<Problem> _endedProblems = [];
     private readonly List<AuditRecord> _failures = [];
+    private readonly List<AuditRecord> _losses = [];
 
     /// <summary>The command that drained each member, or null if it has been undrained.</summary>
     private readonly Dictionary<string, Signature?> _drains = [];
@@ -46,6 +47,11 @@ internal sealed class AuditLedger
     public IEnumerable<Problem> FailingWork => _failures.GroupBy(record => record.Election)
         .SelectMany(failures => failures.Skip(2).Take(1))
         .Select(third => new Problem("service-failing", third.Election!, third.At));
+
+    /// <summary>The elections that have lost six leaders. As in <see cref="FailingWork"/>, no end is recorded.</summary>
+    public IEnumerable<Problem> LeaderLosses => _losses.GroupBy(record => record.Election)
+        .SelectMany(losses => losses.Skip(5).Take(1))
+        .Select(sixth => new Problem(Problem.LeaderLosses, sixth.Election!, sixth.At));
 
     public ElectionFacts FactsOf(string election) => _elections.GetValueOrDefault(election) ?? new ElectionFacts();
 
@@ -105,6 +111,11 @@ internal sealed class AuditLedger
         if (record is { Verb: "vacated", Cause: VacancyCause.ServiceFailed or VacancyCause.CrashConfirmed })
         {
             _failures.Add(record);
+        }
+
+        if (record is { Verb: "vacated", Cause: VacancyCause.LeaseExpired or VacancyCause.SessionReplaced or VacancyCause.Unhealthy })
+        {
+            _losses.Add(record);
         }
 
         switch (record.Verb)

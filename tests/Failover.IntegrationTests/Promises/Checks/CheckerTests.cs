@@ -86,6 +86,24 @@ public sealed class CheckerTests
     }
 
     [Fact]
+    public void Only_six_losses_justify_a_notification_about_lost_leaders()
+    {
+        var trail = new AuditTrailBuilder(Acme);
+        var failing = Report with { Event = "service-failing" };
+        var losing = failing with { Id = "shop/leader-losses-cf7624f5" };
+        for (var round = 0; round < 5; round++)
+        {
+            trail.Promote("n1").Vacate(VacancyCause.LeaseExpired).Promote("n1").Vacate(VacancyCause.CrashConfirmed);
+        }
+
+        Assert.Single(AlarmChecker.FindFalseAlarms([losing], [.. trail.Ledger.LeaderLosses, .. trail.Ledger.FailingWork], TimeSpan.Zero));
+
+        trail.Promote("n1").Vacate(VacancyCause.Unhealthy);
+        Assert.Empty(AlarmChecker.FindFalseAlarms([losing], trail.Ledger.LeaderLosses, TimeSpan.Zero));
+        Assert.Single(AlarmChecker.FindFalseAlarms([failing], trail.Ledger.LeaderLosses, TimeSpan.Zero));
+    }
+
+    [Fact]
     public void A_notification_is_resolved_after_its_problem_unless_its_sender_has_stopped()
     {
         Assert.Empty(AlarmChecker.FindUnresolved([Report, Resolution], _ => true));

@@ -11,6 +11,10 @@ internal sealed record Notification(DateTimeOffset At, string Id, string Event)
     /// <summary>Whether it covers more elections than it lists.</summary>
     public bool IsTruncated { get; init; }
 
+    /// <summary>The <see cref="Problem.Event"/> of the problems that justify it.</summary>
+    public string ProblemEvent =>
+        Event == "service-failing" && Id.Contains("/leader-losses-", StringComparison.Ordinal) ? Problem.LeaderLosses : Event;
+
     /// <summary>The sender.</summary>
     public string Member { get; init; } = "";
 

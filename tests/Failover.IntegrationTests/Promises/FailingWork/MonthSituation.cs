@@ -53,6 +53,10 @@ internal sealed record MonthSituation(string Name, bool IsIncident, Action<WorkC
             cluster.Deploy();
         }),
         new("one crash", IsIncident: false, cluster => cluster.CrashLeader()),
+        new("five unconfirmed crashes", IsIncident: false, cluster => Repeat(cluster, times: 5, Minute, _ => cluster.CrashLeader()))
+        {
+            Cases = [.. EveryCase.Select(one => one with { ConfirmsCrashes = false })],
+        },
         new("exception once a day", IsIncident: false, cluster => Repeat(cluster, times: 30, 24 * Hour, _ => cluster.Throw())),
         new("three stray exceptions", IsIncident: false, cluster =>
         {
@@ -95,6 +99,10 @@ internal sealed record MonthSituation(string Name, bool IsIncident, Action<WorkC
         new("crash loop", IsIncident: true, cluster => Break(cluster, 10 * Minute))
         {
             Cases = [.. EveryCase.Select(one => one with { Mode = FailureMode.Crash })],
+        },
+        new("unconfirmed crash loop", IsIncident: true, cluster => Break(cluster, 10 * Minute))
+        {
+            Cases = [.. EveryCase.Select(one => one with { Mode = FailureMode.Crash, ConfirmsCrashes = false })],
         },
         FailingJob(minutes: 1),
         FailingJob(minutes: 5),

@@ -13,6 +13,9 @@ internal sealed record WorkCase(WorkloadKind Kind, int Replicas, int SecondsToFa
 
     public FailureMode Mode { get; init; }
 
+    /// <summary>If false, the lease of a crashed replica expires instead, as behind NAT.</summary>
+    public bool ConfirmsCrashes { get; init; } = true;
+
     /// <summary>The time in which every replica can fail once.</summary>
     public int SecondsPerRound => Replicas * (SecondsToFailure + 2);
 }

@@ -23,7 +23,7 @@ internal sealed class WorkCluster
     private static readonly int QuarantineMs = (int)new QuarantineOptions().AfterServiceFailure.TotalMilliseconds;
     private static readonly int BalanceDelayMs = (int)new ElectionOptions().BalanceDelay.TotalMilliseconds;
 
-    private readonly CoreCluster _cluster = new() { ConfirmsCrashes = true };
+    private readonly CoreCluster _cluster;
     private readonly Dictionary<(string Election, long Term), int> _brokenSince = [];
     private readonly WorkCase _case;
 
@@ -40,6 +40,7 @@ internal sealed class WorkCluster
     public WorkCluster(WorkCase workCase)
     {
         _case = workCase;
+        _cluster = new CoreCluster { ConfirmsCrashes = workCase.ConfirmsCrashes };
         Replicas = [.. Enumerable.Range(1, workCase.Replicas).Select(number => $"r{number}")];
         Array.ForEach(Replicas, Start);
         _cluster.Run(5);
