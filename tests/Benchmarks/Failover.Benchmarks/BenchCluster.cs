@@ -17,7 +17,6 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
     private readonly ReservedPort[] _ports = [new(), new(), new()];
     private readonly ConcurrentDictionary<string, MemberProcess> _members = new();
     private readonly ConcurrentQueue<(string Member, string What, string Value, long At)> _lines = new();
-    private readonly Dictionary<string, int> _joined = [];
     private readonly SemaphoreSlim _arrived = new(0);
 
     public IEnumerable<MemberProcess> Members => _members.Values;
@@ -35,8 +34,6 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
         return client;
     }
 
-    public string DirectoryOf(string name) => Path.Combine(_directory, name);
-
     public void StartAll()
     {
         for (var i = 1; i <= _ports.Length; i++)
@@ -45,24 +42,11 @@ internal sealed class BenchCluster(MemberBuild build, string? certificates = nul
         }
     }
 
-    /// <summary>Starts a voter, or restarts a process of non-voting members.</summary>
-    public void Start(string name)
-    {
-        if (_joined.TryGetValue(name, out var count))
-        {
-            Run(name, "joined-members", name, count.ToString(CultureInfo.InvariantCulture));
-            return;
-        }
+    /// <summary>Starts a voter.</summary>
+    public void Start(string name) => Run(name, "member", name, Path.Combine(_directory, name));
 
-        Run(name, "member", name, DirectoryOf(name));
-    }
-
-    /// <summary>Starts a process that hosts non-voting members.</summary>
-    public void Join(string name, int count)
-    {
-        _joined[name] = count;
-        Start(name);
-    }
+    /// <summary>Starts a non-voting member.</summary>
+    public void Join(string name) => Run(name, "joined-member", name);
 
     private void Run(string name, params string[] arguments)
     {

@@ -4,12 +4,9 @@ using Failover.Benchmarks.OldClusters;
 
 // Measures member processes on loopback, with default settings. docs/reference/benchmarks.md describes the suites.
 //   [RUNS [NAME=PROGRAM...]]                         every kind of failover, startup and idle cost
-//   balance [KEYS]                                   the batches of a balance of a large group
 //   cli RUNS SECONDS NAME=CLI...                     idle voters and commands of builds of the CLI, alongside etcd
 //   coordinator [KILLS]                              replacing a killed coordinator
-//   gap RUNS CLI                                     replacing a crashed program of "failover run", alongside a failover
 //   idle [SECONDS [NAME=PROGRAM...]]                 CPU time, wake-ups and memory of idle members, alongside etcd
-//   joined [RUNS]                                    non-voting members
 //   leases [SECONDS [idle|busy]]                     needless failovers with short leases
 //   old RUNS ELECTIONS MIB NAME=CLI...               restart, joins, crash and voter change with full histories; 0 MiB is no limit
 //   scale [[MEMBERSx]ELECTIONS...] [NAME=PROGRAM...] many elections
@@ -28,9 +25,9 @@ if (args is ["scale-member", var scaled, var data, var elections, .. var address
     return;
 }
 
-if (args is ["joined-members", var prefix, var number, .. var voters])
+if (args is ["joined-member", var joined, .. var voters])
 {
-    await JoinedMembers.RunAsync(prefix, Number(number), voters);
+    await JoinedMember.RunAsync(joined, voters);
     return;
 }
 
@@ -57,10 +54,7 @@ await (args switch
     ["scale", .. var counts] => ScaleSuite.RunAsync(counts),
     ["old", var runs, var count, var limit, .. var builds] =>
         OldClusterSuite.RunAsync(Number(runs), Number(count), Number(limit), [.. builds.Select(MemberBuild.Parse)]),
-    ["balance", ..] => BalanceSuite.RunAsync(NumberAt(1, 49_000)),
-    ["gap", var runs, var cli] => GapSuite.RunAsync(Number(runs), Path.GetFullPath(cli)),
     ["tls", ..] => TlsSuite.RunAsync(NumberAt(1, 20)),
-    ["joined", ..] => JoinedSuite.RunAsync(NumberAt(1, 20)),
     ["coordinator", ..] => CoordinatorSuite.RunAsync(NumberAt(1, 100)),
     ["idle", ..] => IdleSuite.RunAsync(TimeSpan.FromSeconds(NumberAt(1, 60)), [.. args.Skip(2).Select(MemberBuild.Parse)]),
     ["cli", var runs, var seconds, .. var builds] =>

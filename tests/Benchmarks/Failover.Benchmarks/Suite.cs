@@ -201,7 +201,7 @@ internal static class Suite
         throw new InvalidOperationException($"The leader, {leader}, is still the coordinator, or there is no coordinator.");
     }
 
-    public static async Task RestartAsync(BenchCluster cluster, string name)
+    private static async Task RestartAsync(BenchCluster cluster, string name)
     {
         await cluster.Member(name).DisposeAsync();
         cluster.Start(name);

@@ -15,7 +15,7 @@ internal static class WrapperSuite
         await using var cluster = new BenchCluster(MemberBuild.Own);
         cluster.StartAll();
         var leader = (await cluster.NextAsync("began", MaxWaitTime)).Member;
-        cluster.Join(Member, count: 1);
+        cluster.Join(Member);
         await cluster.NextAsync("joined", MaxWaitTime);
 
         // The non-voting member has the highest priority, so it succeeds the voter that leads.

@@ -7,23 +7,23 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks;
 
-/// <summary>Hosts many non-voting members in one process. They have a higher priority than the voters, so one of them leads.</summary>
-internal static class JoinedMembers
+/// <summary>A non-voting member. It has a higher priority than the voters, so it becomes the next leader.</summary>
+internal static class JoinedMember
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
-    public static async Task RunAsync(string name, int count, string[] ports)
+    public static async Task RunAsync(string name, string[] ports)
     {
         BenchMember.EndWithInput();
-        var hosts = Enumerable.Range(1, count).Select(number => Create($"{name}-{number}", ports)).ToArray();
-        var running = Task.WhenAll(hosts.Select(host => host.RunAsync()));
-        var members = hosts.Select(host => host.Services.GetRequiredService<IFailoverOperations>()).ToArray();
-        while (!members.All(member => member.Status.HasSession))
+        var host = Create(name, ports);
+        var operations = host.Services.GetRequiredService<IFailoverOperations>();
+        var running = host.RunAsync();
+        while (!operations.Status.HasSession)
         {
             await Task.Delay(Poll, TimeProvider.System);
         }
 
-        BenchMember.Print("joined", count);
+        BenchMember.Print("joined", 0);
         await running;
     }
 
