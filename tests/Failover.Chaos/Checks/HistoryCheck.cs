@@ -13,7 +13,7 @@ internal sealed class HistoryCheck
         {
             var fault = faults.LastOrDefault(fault => fault.Contains(after.FirstNanoseconds));
             var since = Math.Max(before.LastNanoseconds, fault?.AtNanoseconds ?? 0);
-            Vacancies.Add(new Vacancy(fault?.Kind, after.Term, Math.Max(0, (after.FirstNanoseconds - since) / 1e6))
+            Vacancies.Add(new Vacancy(fault?.Kind, after.Member, after.Term, Math.Max(0, (after.FirstNanoseconds - since) / 1e6))
             {
                 IsByOperators = audit?.IsByOperators(after.Term) == true,
             });

@@ -33,7 +33,7 @@ internal sealed class ChangeNemesis : INemesis
         Failpoint.NextLogOpening, Failpoint.LaterListReceived, Failpoint.VotersSettling,
     ];
 
-    public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.DieAtStepOfChange];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Changes);
 
     public IReadOnlyList<string> Settings => [];
 

@@ -14,18 +14,7 @@ internal sealed class CpuNemesis : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.StarveLeader,
-        FaultKind.StarveCoordinator,
-        FaultKind.StarveAll,
-        FaultKind.StutterLeader,
-        FaultKind.BlockLeaderPool,
-        FaultKind.BlockCoordinatorPool,
-        FaultKind.BlockAllPools,
-        FaultKind.BlockPoolsPastLease,
-        FaultKind.BlockPoolsPastLimit,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Processors);
 
     public IReadOnlyList<string> Settings => [];
 

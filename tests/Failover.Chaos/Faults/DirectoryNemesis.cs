@@ -15,11 +15,7 @@ internal sealed class DirectoryNemesis : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.DamageCopies, FaultKind.DamageCopies, FaultKind.DamageInPlace, FaultKind.DamageInPlace, FaultKind.OldBackup,
-        FaultKind.OldBackup, FaultKind.SecondProcess, FaultKind.UnknownSelf, FaultKind.OneMemberTooMany, FaultKind.OneMemberMissing, FaultKind.LaterProtocol, FaultKind.Gibberish,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Directories);
 
     public IReadOnlyList<string> Settings => [];
 

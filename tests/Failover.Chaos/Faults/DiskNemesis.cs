@@ -29,14 +29,14 @@ internal sealed class DiskNemesis : INemesis
 
     private static bool CanMount => OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess && Shell.Has("mount");
 
-    /// <summary>Returns why disk faults are unavailable here, or null.</summary>
-    public static string? SkipReason() => DiskShim.SkipReason();
+    /// <summary>Returns why disk faults, or the given one, are unavailable here, or null.</summary>
+    public static string? SkipReason(FaultKind? fault) =>
+        fault == FaultKind.FullDisk && !CanMount ? "A full disk needs root on Linux, and the command 'mount'." : DiskShim.SkipReason();
 
     public static async Task<DiskNemesis> CreateAsync(int size)
     {
         await SweepAsync();
-        var nemesis = new DiskNemesis(
-            [FaultKind.FailingDisk, FaultKind.FailingFlush, FaultKind.FailingCheckpoint, FaultKind.FailingCheckpoint, FaultKind.SlowDisk, .. CanMount ? [FaultKind.FullDisk] : Array.Empty<FaultKind>()]);
+        var nemesis = new DiskNemesis([.. FaultCatalog.KindsOf(FaultGroup.Disks).Where(kind => SkipReason(kind) is null)]);
         try
         {
             await nemesis.PrepareAsync(size);

@@ -15,7 +15,7 @@ internal sealed class LoadNemesis(TimeSpan maxLength) : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.BusyMachine];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Load);
 
     public IReadOnlyList<string> Settings => [];
 

@@ -14,11 +14,7 @@ internal sealed class MemberNemesis : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.ChangeVoters, FaultKind.ChangeVotersKillSubject, FaultKind.ChangeVotersKillLeader,
-        FaultKind.ChangeVotersKillCoordinator, FaultKind.ChangeVotersKillAll, FaultKind.ChangeVotersWhileFrozen,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Members);
 
     public IReadOnlyList<string> Settings => [];
 

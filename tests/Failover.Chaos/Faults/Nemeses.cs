@@ -8,7 +8,7 @@ internal static class Nemeses
 {
     public static async Task<INemesis> CreateAsync(RoundSettings round, int size, Random random) => round.Group switch
     {
-        FaultGroup.Signals => new SignalNemesis(),
+        FaultGroup.Signals => new SignalNemesis(awaitsSuccessor: round.OnlyFault is not null),
         FaultGroup.Directories => new DirectoryNemesis(),
         FaultGroup.Network => new NetworkNemesis(await MemberNetwork.CreateAsync(size), leaseExpiryOnly: random.Next(2) == 0),
         FaultGroup.Disks => await DiskNemesis.CreateAsync(size),
@@ -22,11 +22,11 @@ internal static class Nemeses
         _ => throw new ArgumentOutOfRangeException(nameof(round), round.Group, "not a group"),
     };
 
-    /// <summary>Returns why a group cannot run here, or null if it can.</summary>
-    public static string? SkipReason(FaultGroup group) => group switch
+    /// <summary>Returns why a group, or the given fault of it, cannot run here, or null if it can.</summary>
+    public static string? SkipReason(FaultGroup group, FaultKind? fault = null) => group switch
     {
         FaultGroup.Network => MemberNetwork.SkipReason(),
-        FaultGroup.Disks => DiskNemesis.SkipReason(),
+        FaultGroup.Disks => DiskNemesis.SkipReason(fault),
         FaultGroup.Load => CpuTime.SkipReason(),
         _ => null,
     };

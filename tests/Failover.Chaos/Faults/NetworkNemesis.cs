@@ -13,12 +13,7 @@ internal sealed class NetworkNemesis(MemberNetwork network, bool leaseExpiryOnly
 {
     private const double HarmlessInLeases = 0.6;
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.CutLeader, FaultKind.CutCoordinator, FaultKind.CutLink, FaultKind.LeaderHearsNothing, FaultKind.LeaderIsNotHeard,
-        FaultKind.Split, FaultKind.CutAll, FaultKind.SlowLeader, FaultKind.LossyNetwork, FaultKind.LeaderHostRefuses,
-        FaultKind.CoordinatorHostRefuses, FaultKind.LeaderHostDies, FaultKind.LeaderNameMoves,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Network);
 
     public IReadOnlyList<string> Settings { get; } =
     [

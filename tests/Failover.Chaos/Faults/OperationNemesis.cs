@@ -13,11 +13,7 @@ internal sealed class OperationNemesis : INemesis, IOperationHistory
     private readonly SignalNemesis _signals = new();
     private readonly OperationLoad _load = new();
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.KillLeader, FaultKind.KillCoordinator, FaultKind.KillFollower, FaultKind.KillAll,
-        FaultKind.PauseLeader, FaultKind.PauseCoordinator, FaultKind.PauseAll, FaultKind.TerminateLeader,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Operations);
 
     public IReadOnlyList<string> Settings => [];
 

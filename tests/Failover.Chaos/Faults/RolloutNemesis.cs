@@ -14,7 +14,7 @@ internal sealed class RolloutNemesis : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.ChangeLease, FaultKind.TwinOfName];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Rollouts);
 
     public IReadOnlyList<string> Settings => [];
 

@@ -6,18 +6,16 @@ using TaskDispatch.Cluster;
 namespace Failover.Chaos.Faults;
 
 /// <summary>Injects faults by sending signals to member processes.</summary>
-internal sealed class SignalNemesis : INemesis
+/// <param name="awaitsSuccessor">
+/// Whether the victim of <see cref="FaultKind.KillLeader"/> stays down until another member leads. That requires a round without operators,
+/// who can pause the election.
+/// </param>
+internal sealed class SignalNemesis(bool awaitsSuccessor = false) : INemesis
 {
     /// <summary>A pause this short must not expire a lease. The remainder of the lease covers the renewal in flight.</summary>
     private const double HarmlessPauseInLeases = 0.6;
 
-    public IReadOnlyList<FaultKind> Kinds { get; } =
-    [
-        FaultKind.KillLeader, FaultKind.KillCoordinator, FaultKind.KillLeaderAndCoordinator, FaultKind.KillFollower,
-        FaultKind.KillMajority, FaultKind.KillAll, FaultKind.KillWhileStarting, FaultKind.KillLeaderSilently,
-        FaultKind.PauseLeader, FaultKind.PauseCoordinator, FaultKind.PauseFollower, FaultKind.PauseMajority, FaultKind.PauseAll,
-        FaultKind.TerminateLeader, FaultKind.RollingRestart,
-    ];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Signals);
 
     public IReadOnlyList<string> Settings => [];
 
@@ -33,6 +31,7 @@ internal sealed class SignalNemesis : INemesis
         var majority = ChooseMajority(arena, fault);
         await (fault.Kind switch
         {
+            FaultKind.KillLeader when awaitsSuccessor => KillUntilReplacedAsync(arena, injection),
             FaultKind.KillLeader => KillAsync(arena, injection, leader, leader),
             FaultKind.KillCoordinator => KillAsync(arena, injection, leader, coordinator),
             FaultKind.KillLeaderAndCoordinator => KillAsync(arena, injection, leader, leader, coordinator),
@@ -67,6 +66,18 @@ internal sealed class SignalNemesis : INemesis
 
         await arena.PassAsync(injection.Fault.Length);
         await arena.RestartAsync(members);
+    }
+
+    private static async Task KillUntilReplacedAsync(Arena arena, Injection injection)
+    {
+        // On a busy machine, the leader can change during the search for the coordinator.
+        var leader = await arena.LeaderAsync() ?? arena.View.Newest!.Member;
+        injection.Begin(leader);
+        arena.Kill(leader);
+        await arena.PassAsync(injection.Fault.Length);
+        var isReplaced = await arena.WaitAsync(() => arena.View.Newest!.Member != leader, LoadAdjustedTimeout.Of(Arena.SettleBound));
+        injection.Check(isReplaced, "no other member became the leader.");
+        await arena.RestartAsync(leader);
     }
 
     private static async Task KillWhileStartingAsync(Arena arena, Injection injection, string leader)

@@ -31,7 +31,7 @@ internal sealed class StepNemesis : INemesis
     /// <summary>Whether a failpoint has not been reached yet. A round must cover all of them.</summary>
     public bool HasMore(Arena arena) => _next < MaxFaults && _steps.Any(step => arena.Hooks.CountOf(step) == 0);
 
-    public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.DieAtStep, FaultKind.StallAtStep];
+    public IReadOnlyList<FaultKind> Kinds => FaultCatalog.KindsOf(FaultGroup.Steps);
 
     public IReadOnlyList<string> Settings => [];
 

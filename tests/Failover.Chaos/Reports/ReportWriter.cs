@@ -11,7 +11,7 @@ internal static class ReportWriter
     /// <summary>Writes <c>{path}.md</c> and <c>{path}.json</c>.</summary>
     public static async Task WriteAsync(Summary summary, string path)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath($"{path}.md"))!);
         await File.WriteAllTextAsync($"{path}.md", Markdown(summary));
         await File.WriteAllTextAsync($"{path}.json", JsonSerializer.Serialize(summary, Json) + "\n");
     }

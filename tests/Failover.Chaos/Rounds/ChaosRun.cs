@@ -17,6 +17,9 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
 
     public int Seed => seed;
 
+    /// <summary>See <see cref="RoundSettings.OnlyFault"/>.</summary>
+    public FaultKind? OnlyFault { get; init; }
+
     public IReadOnlyList<RoundResult> Rounds => _rounds;
 
     public TimeSpan Elapsed => TimeSpan.FromSeconds((BootClock.NowNanoseconds - _began) / 1e9);
@@ -28,14 +31,17 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
     public async Task RunAsync(TimeSpan length, IReadOnlyList<FaultGroup> groups, bool continueAfterViolation = false)
     {
         FaultGroup[] possible = [.. groups.Where(group => Nemeses.SkipReason(group) is null)];
-        for (var number = 0; Elapsed < length; number++)
+        var left = length;
+        for (var number = 0; left > TimeSpan.Zero; number++)
         {
-            var left = length - Elapsed;
             var rounds = Math.Max(1, possible.Length - number);
             var settings = new RoundSettings(
                 possible[number % possible.Length],
                 unchecked(seed + number),
-                left / rounds < MaxRoundLength ? left / rounds : MaxRoundLength);
+                left / rounds < MaxRoundLength ? left / rounds : MaxRoundLength)
+            {
+                OnlyFault = OnlyFault,
+            };
             var result = await RunRoundAsync(settings);
             _rounds.Add(result);
             if (afterRound is not null)
@@ -47,6 +53,8 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
             {
                 return;
             }
+
+            left = length - Elapsed;
         }
     }
 

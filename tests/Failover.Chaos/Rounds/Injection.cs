@@ -1,3 +1,4 @@
+using Failover.Chaos.Checks;
 using Failover.Chaos.Plans;
 using TaskDispatch.Records;
 
@@ -30,6 +31,9 @@ internal sealed class Injection(Fault fault)
 
     /// <summary>The number of fault-specific checks.</summary>
     public int Checks { get; private set; }
+
+    public FaultWindow Window =>
+        new(Fault.Kind, AtNanoseconds, HealedNanoseconds, SettledNanoseconds, MayEndLeadership) { Victims = Victims };
 
     /// <summary>Marks the start of the fault.</summary>
     public void Begin(string detail)

@@ -23,10 +23,10 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
     public async Task<RoundResult> RunAsync()
     {
         var random = new Random(settings.Seed);
-        var size = Sizes[random.Next(Sizes.Length)];
+        var size = settings.OnlyFault is null ? Sizes[random.Next(Sizes.Length)] : Sizes.Min();
         await using var nemesis = await (settings.Also is [] ? Nemeses.CreateAsync(settings, size, random) : MixedNemesis.CreateAsync(settings, size, random));
         await using var arena = new Arena(nemesis.Place, size, settings, [.. nemesis.Settings]);
-        log($"{string.Join(", ", [settings.Group, .. settings.Also])}, seed {settings.Seed}: {size} members, {(settings.Approvals is { } approvals ? $"{approvals} approvals" : "no operators")} {string.Join(' ', nemesis.Settings)}");
+        log(Heading(size, nemesis));
         var began = BootClock.NowNanoseconds;
         string? testFault = null;
         try
@@ -46,11 +46,20 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
+    private string Heading(int size, INemesis nemesis)
+    {
+        var groups = string.Join(", ", [settings.Group, .. settings.Also]);
+        var promotion = settings.Approvals is { } approvals ? $"{approvals} approvals" : "automatic promotion, no operators";
+        return string.Join(' ', [$"{groups}, seed {settings.Seed}: {size} members, {promotion}", .. nemesis.Settings]);
+    }
+
     private async Task InjectFaultsAsync(Arena arena, INemesis nemesis, long began)
     {
-        foreach (var fault in FaultPlan.Draw(settings.Seed, nemesis.Kinds, Arena.Lease, settings.Length))
+        var kinds = settings.OnlyFault is { } only ? [only] : nemesis.Kinds;
+        foreach (var fault in FaultPlan.Draw(settings.Seed, kinds, Arena.Lease, settings.Length))
         {
-            var isTimeUp = BootClock.NowNanoseconds - began > settings.Length.TotalMilliseconds * 1e6;
+            // Even the shortest round injects one fault, so that it cannot pass without testing anything.
+            var isTimeUp = _injections.Count > 0 && BootClock.NowNanoseconds - began > settings.Length.TotalMilliseconds * 1e6;
             if (_violations.Count > 0 || (isTimeUp && !nemesis.HasMore(arena)))
             {
                 return;
@@ -70,7 +79,8 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
             injection.Settled();
             _settled++;
             _violations.AddRange(injection.Violations);
-            log(Invariant($"  {fault.Number}. {fault.Kind} ({injection.Detail}): settled after {(injection.SettledNanoseconds - injection.HealedNanoseconds) / 1e6:F0} ms"));
+            var outcome = FaultOutcome.Describe(injection.Window, arena.Cluster.Records.Lines);
+            log($"{fault.Number,3}. {fault.Kind} ({injection.Detail}): {outcome}");
         }
     }
 
@@ -96,18 +106,7 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
         _violations.AddRange([.. audit.Violations, .. arena.Operators.Audit.Disagreements, .. arena.Operators.Violations]);
         arena.Read();
         var report = RecordChecker.Check(TaskDispatchOptions.Election, arena.Cluster.Records.Lines);
-        FaultWindow[] windows =
-        [
-            .. _injections.Select(injection => new FaultWindow(
-                injection.Fault.Kind,
-                injection.AtNanoseconds,
-                injection.HealedNanoseconds,
-                injection.SettledNanoseconds,
-                injection.MayEndLeadership)
-            {
-                Victims = injection.Victims,
-            }),
-        ];
+        FaultWindow[] windows = [.. _injections.Select(injection => injection.Window)];
         var history = new HistoryCheck(report, windows, audit);
         var attempts = await AttemptLog.ReadAsync(arena.Cluster.ConnectionString);
         _violations.AddRange(history.Violations);

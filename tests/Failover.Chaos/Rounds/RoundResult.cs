@@ -5,16 +5,16 @@ namespace Failover.Chaos.Rounds;
 
 internal sealed record RoundResult
 {
-    public const string Records = "records: one leader, terms rise, one owner of a term, no stale write";
-    public const string Database = "database: terms never fall, one result, the right one";
-    public const string NothingLost = "database: nothing acknowledged is lost";
-    public const string Progress = "progress: all agree about a leader that acts";
-    public const string Linearizable = "operations: linearizable";
-    public const string Audit = "audit trail: terms rise, approval, at most once, nothing lost, no promotion in a pause";
-    public const string Approval = "audit trail: promotions that had the approvals they needed";
-    public const string Repetitions = "operators: a repeated command gets its first answer";
+    public const string Records = "records: one leader at a time, increasing terms, no stale write";
+    public const string Database = "database: terms never decrease, one correct result per task";
+    public const string NothingLost = "database: no acknowledged task is lost";
+    public const string Progress = "progress: all members agree on a working leader after each fault";
+    public const string Linearizable = "operations: the history is linearizable";
+    public const string Audit = "audit trail: promotions follow the policy, commands apply once";
+    public const string Approval = "audit trail: promotions have the required approvals";
+    public const string Repetitions = "operators: a repeated command gets its original response";
     public const string Agreement = "audit trail: the same on all members";
-    public const string ByFaults = "what a fault itself checks";
+    public const string ByFaults = "faults: the members react as the specific fault requires";
 
     /// <summary>The checks that every round must perform.</summary>
     public static readonly string[] AlwaysChecked = [Records, Database, NothingLost, Progress, Linearizable, Agreement];

@@ -16,10 +16,14 @@ internal sealed record RoundSettings(FaultGroup Group, int Seed, TimeSpan Length
     /// <summary>Additional groups that each inject one fault into the same cluster.</summary>
     public IReadOnlyList<FaultGroup> Also { get; init; } = [];
 
+    /// <summary>The only fault to inject, or null for all faults of the group. Such a round has three members and no operators.</summary>
+    public FaultKind? OnlyFault { get; init; }
+
     /// <summary>
     /// The approvals that a promotion requires, from 0 (automatic) to 2, derived from the seed. Null means automatic promotion without
     /// operators.
     /// </summary>
-    public int? Approvals { get; } =
-        Group == FaultGroup.Load || (uint)Seed % OneWithoutOperators == 0 ? null : (int)((uint)Seed % (MaxApprovals + 1));
+    public int? Approvals => HasOperators ? (int)((uint)Seed % (MaxApprovals + 1)) : null;
+
+    private bool HasOperators => OnlyFault is null && Group != FaultGroup.Load && (uint)Seed % OneWithoutOperators != 0;
 }

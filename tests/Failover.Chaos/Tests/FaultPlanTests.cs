@@ -42,5 +42,8 @@ public sealed class FaultPlanTests
         Assert.Equal(maxLength, FaultPlan.Draw(7, Kinds, Lease, maxLength).Take(100).Max(fault => fault.Length));
     }
 
+    [Fact]
+    public void Every_kind_belongs_to_a_group() => Assert.All(Kinds, kind => Assert.NotEmpty(FaultCatalog.GroupsOf(kind)));
+
     private static List<Fault> Plan(int seed, int length) => [.. FaultPlan.Draw(seed, Kinds, Lease, TimeSpan.MaxValue).Take(length)];
 }

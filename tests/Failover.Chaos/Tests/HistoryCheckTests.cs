@@ -15,7 +15,7 @@ public sealed class HistoryCheckTests
         var history = Check([Fault(FaultKind.KillLeader, 150, 900)], Began("a", 10, 1), Act("a", 100, 1), Began("b", 400, 2), Act("b", 500, 2));
 
         Assert.Empty(history.Violations);
-        Assert.Equal([new Vacancy(FaultKind.KillLeader, 2, 250)], history.Vacancies);
+        Assert.Equal([new Vacancy(FaultKind.KillLeader, "b", 2, 250)], history.Vacancies);
         Assert.Empty(history.FalseFailovers);
     }
 
