@@ -66,7 +66,7 @@ internal sealed class CallScenario : IAsyncDisposable
 
     private void Register(IFailoverBuilder failover)
     {
-        failover.Services.AddSingleton(_plan).AddSingleton(_calls).AddSingleton(_work);
+        failover.Services.AddSingleton(_plan).AddSingleton(_calls).AddSingleton(_work).AddSingleton(new ProgressChecker(_journal));
         _nextHost!.Configure(failover);
     }
 

@@ -42,4 +42,7 @@ internal enum Feature
     Observers,
     Approval,
     ShortStopTimeout,
+    ProgressTimeout,
+    SlowRounds,
+    HungWork,
 }

@@ -17,7 +17,8 @@ public sealed class RandomCallTests(ITestOutputHelper output)
     public async Task The_wanted_work_runs_without_overlap_with_fixed_seeds()
     {
         var marks = await _runner.RunAsync(Enumerable.Range(1, 32), RunAsync);
-        Assert.Empty(Enum.GetNames<Feature>().Append(RandomOperator.RemovalDuringLeave).Except(marks));
+        string[] expected = [.. Enum.GetNames<Feature>(), RandomOperator.RemovalDuringLeave, ProgressChecker.MissedDeadline];
+        Assert.Empty(expected.Except(marks));
     }
 
     [OptInFact(ScenarioRunner.MinutesVariable)]

@@ -85,6 +85,12 @@ internal sealed class RandomHost(string name, Plan plan, Journal journal) : IHos
         election.BalanceDelay = election.RestartDelay = election.MaxRestartDelay = TimeSpan.FromMilliseconds(200);
         election.StopTimeout = TimeSpan.FromSeconds(plan.Uses(Feature.ShortStopTimeout) ? 0.1 : 30);
         election.Promotion.Policy = plan.Uses(Feature.Approval) ? "operator-approved" : "automatic";
+
+        // On a busy machine, starting hundreds of services takes longer than this timeout, and the cluster would not converge.
+        if (plan.Keys.Length < 100 && plan.Uses(Feature.ProgressTimeout))
+        {
+            election.ProgressTimeout = TermProgress.Timeout;
+        }
     }
 
     private async Task CallRepeatedlyAsync(Feature occasion, int count)

@@ -3,8 +3,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.IntegrationTests.RandomCalls;
 
-/// <summary>The body of every leader service. At random, it makes calls, throws, and stops slowly.</summary>
-internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker, CurrentLease currentLease)
+/// <summary>The body of every leader service. At random, it makes calls, throws, reports progress, hangs, and stops slowly.</summary>
+internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker, ProgressChecker terms, CurrentLease currentLease)
 {
     /// <summary>Every election runs <see cref="Plain"/> and <see cref="Hosted"/>.</summary>
     public const int ServiceCount = 2;
@@ -15,7 +15,7 @@ internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker
     {
         // The current lease belongs to this leadership only if the leadership is still held after the read.
         var lease = currentLease.Value;
-        var run = new WorkRun(host, service, leadership, leadership.IsHeld ? lease : null);
+        var run = new WorkRun(host, service, leadership, leadership.IsHeld ? lease : null) { Progress = terms.Track(leadership) };
 
         // Hundreds of services would otherwise dominate the scenario.
         var oneIn = 4 + (plan.Keys.Length / 4);
@@ -29,6 +29,11 @@ internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker
             }
 
             FailAtRandom(3 * oneIn);
+            if (run.Progress is { } progress)
+            {
+                await ReportUntilHungAsync(progress, 3 * oneIn, lost);
+            }
+
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
         }
         catch (OperationCanceledException)
@@ -36,6 +41,7 @@ internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker
             if (plan.Generates(Feature.SlowStops))
             {
                 await plan.DelayAsync(1000, CancellationToken.None);
+                run.Progress?.Report();
             }
 
             FailAtRandom(oneIn);
@@ -43,6 +49,22 @@ internal sealed class RandomWork(Plan plan, RandomHost host, WorkChecker checker
         finally
         {
             checker.OnEnded(run);
+        }
+    }
+
+    private async Task ReportUntilHungAsync(TermProgress progress, int oneIn, CancellationToken lost)
+    {
+        while (!progress.IsHung)
+        {
+            progress.Report();
+
+            // A slow round ends close to the deadline, so that its report races with the miss.
+            var roundMs = plan.Generates(Feature.SlowRounds, oneIn: 4) ? 950 + plan.Next(100) : 100;
+            await Task.Delay(TimeSpan.FromMilliseconds(roundMs), TimeProvider.System, lost);
+            if (plan.Generates(Feature.HungWork, oneIn))
+            {
+                progress.IsHung = true;
+            }
         }
     }
 

@@ -74,6 +74,7 @@ internal sealed class WorkChecker(Journal journal)
         }
 
         bool IsWanted(WorkRun run) => run.Leadership is { IsHeld: true, Token.IsCancellationRequested: false }
+            && run.Progress is not { IsHung: true }
             && eligible[run.Leadership.Election].Contains(run.Host);
     }
 

@@ -5,5 +5,8 @@ namespace Failover.IntegrationTests.RandomCalls;
 /// <summary>One execution of a leader service. The lease is null if the leadership had already ended when the service began.</summary>
 internal sealed record WorkRun(RandomHost Host, string Service, Leadership Leadership, SessionLease? Lease)
 {
+    /// <summary>Null if the election has no progress timeout.</summary>
+    public TermProgress? Progress { get; init; }
+
     public override string ToString() => $"{Service} of {Leadership.Election} in term {Leadership.Term} on {Host}";
 }
