@@ -28,6 +28,9 @@ internal interface IClusterNetwork
     Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<EndPoint>>([name]);
 
+    /// <summary>Updates the cached addresses of a host name, and completes when the lookup has ended. Does not throw.</summary>
+    Task RefreshAsync(DnsEndPoint name) => Task.CompletedTask;
+
     /// <summary>Records whether the expected member responded at an address, and which of a host name's IP addresses was used.</summary>
     void RecordResult(EndPoint configured, EndPoint? remote, bool isExpectedPeer)
     {

@@ -4,6 +4,7 @@ using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
 using Failover.Raft;
+using Failover.Shared;
 using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -193,6 +194,12 @@ internal sealed class NonVoterLog(
             if (waitingSince is { } since && timeProvider.GetElapsedTime(since) >= lease / 10)
             {
                 return;
+            }
+
+            // Until a voter is followed, the voters' names may be unknown.
+            if (isFollowed)
+            {
+                connector.RefreshNamesAsync(_stopping.Token).Discard(logger);
             }
 
             await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token)

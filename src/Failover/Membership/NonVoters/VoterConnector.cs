@@ -19,10 +19,14 @@ internal sealed class VoterConnector(
     TimeSpan lease,
     TimeProvider timeProvider)
 {
+    public static readonly TimeSpan NameRefreshInterval = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan MaxHeadStart = TimeSpan.FromMilliseconds(50);
 
     private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Lookup, long StartedAt)> _lookups = new();
     private EndPoint? _previous;
+    private Task _refresh = Task.CompletedTask;
+    private long? _refreshStartedAt;
 
     /// <summary>The limit for extending the timeouts of a connection and its requests by the thread pool's delay.</summary>
     public TimeSpan MaxPoolDelay { get; init; }
@@ -61,8 +65,38 @@ internal sealed class VoterConnector(
         return connection;
     }
 
+    /// <summary>
+    /// Keeps every voter's address in the DNS cache, because the fault that ends the coordinator may also take down DNS. Starts a refresh
+    /// if one is due, and returns the latest refresh, which does not throw.
+    /// </summary>
+    public Task RefreshNamesAsync(CancellationToken stopping)
+    {
+        var isDue = _refreshStartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= NameRefreshInterval;
+        if (isDue && _refresh.IsCompleted)
+        {
+            _refreshStartedAt = timeProvider.GetTimestamp();
+            _refresh = RefreshEachNameAsync(stopping);
+        }
+
+        return _refresh;
+    }
+
     private static bool IsRejection(IOException error) =>
         error.InnerException is HandshakeException { Code: not (null or ResponseCode.NotServing) };
+
+    /// <summary>The lookups run one at a time, because each can block a thread pool thread while DNS does not respond.</summary>
+    private async Task RefreshEachNameAsync(CancellationToken stopping)
+    {
+        foreach (var name in voters.Value.AllAddresses.OfType<DnsEndPoint>())
+        {
+            if (stopping.IsCancellationRequested)
+            {
+                return;
+            }
+
+            await network.RefreshAsync(name).ConfigureAwait(false);
+        }
+    }
 
     private IEnumerable<Func<CancellationToken, Task<VoterConnection?>>> ListAttempts(Search search)
     {

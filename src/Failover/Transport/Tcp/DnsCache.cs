@@ -32,13 +32,7 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
         IPAddress[]? known;
         lock (entry)
         {
-            // Failures are cached as well, because Raft retries a connection many times per second.
-            if (entry.Lookup.IsCompleted && (entry.StartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= TimeToLive))
-            {
-                entry.StartedAt = timeProvider.GetTimestamp();
-                entry.Lookup = Task.Run(() => RefreshAsync(name, entry), CancellationToken.None);
-            }
-
+            StartLookupIfDue(name, entry);
             (pending, known) = (entry.Lookup, entry.Known);
         }
 
@@ -50,6 +44,17 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
             var failed = addresses.Where(address => !address.Equals(entry.LastGood) && entry.Failed.Contains(address));
             return [.. new[] { lastGood, untried, failed }.SelectMany(group => group.Chunk(GroupSize))
                 .Select(group => group.Select(address => new IPEndPoint(address, name.Port)).ToArray())];
+        }
+    }
+
+    /// <summary>Looks up a name for later use, and completes when that lookup has ended. A failure keeps the previous result.</summary>
+    public Task RefreshAsync(DnsEndPoint name)
+    {
+        var entry = _entries.GetOrAdd(name, _ => new Entry());
+        lock (entry)
+        {
+            StartLookupIfDue(name, entry);
+            return entry.Lookup;
         }
     }
 
@@ -79,7 +84,18 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
         }
     }
 
-    private async Task<LookupResult> RefreshAsync(DnsEndPoint name, Entry entry)
+    /// <summary>The caller holds the entry's lock.</summary>
+    private void StartLookupIfDue(DnsEndPoint name, Entry entry)
+    {
+        // Failures are cached as well, because Raft retries a connection many times per second.
+        if (entry.Lookup.IsCompleted && (entry.StartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= TimeToLive))
+        {
+            entry.StartedAt = timeProvider.GetTimestamp();
+            entry.Lookup = Task.Run(() => LookUpAsync(name, entry), CancellationToken.None);
+        }
+    }
+
+    private async Task<LookupResult> LookUpAsync(DnsEndPoint name, Entry entry)
     {
         try
         {

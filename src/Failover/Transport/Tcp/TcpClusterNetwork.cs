@@ -38,6 +38,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
+    public Task RefreshAsync(DnsEndPoint name) => _addresses.RefreshAsync(name);
+
     public void RecordResult(EndPoint configured, EndPoint? remote, bool isExpectedPeer)
     {
         if (configured is DnsEndPoint name && remote is IPEndPoint { Address: var address })
