@@ -1,4 +1,5 @@
 using Failover.Elections;
+using Failover.Promotion;
 using Failover.Sessions;
 
 namespace Failover.Hosting;
@@ -21,8 +22,17 @@ internal static class UnattendedElections
             && (election.Term == 0 || AwaitsPlannedSuccessor(election) || !HasEligibleCandidate(state, election)));
     }
 
-    /// <summary>A pause can last for days, during which every starting member would be eligible for its other elections.</summary>
-    private static bool AwaitsPlannedSuccessor(ElectionState election) => !election.HasUnplannedVacancy && election.Pause is null;
+    private static bool AwaitsPlannedSuccessor(ElectionState election)
+    {
+        // A pause can last for days, during which every starting member would be eligible for its other elections.
+        if (election.HasUnplannedVacancy || election.Pause is not null)
+        {
+            return false;
+        }
+
+        // Every handover is vacant while a custom policy decides, and a cold replica must not overtake a healthy standby meanwhile.
+        return PromotionRules.IsBuiltIn(election.Policy) || election.Request is not null;
+    }
 
     private static bool HasEligibleCandidate(ClusterState state, ElectionState election) =>
         election.Candidates.Values.Where(state.IsLive).Any(candidate => Eligibility.Check(state, election, candidate.Member) is null);

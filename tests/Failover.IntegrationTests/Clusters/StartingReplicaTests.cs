@@ -155,6 +155,34 @@ public sealed class StartingReplicaTests : IDisposable
     }
 
     [Fact]
+    public async Task A_cold_replica_stays_ineligible_while_a_custom_policy_decides_a_handover()
+    {
+        await using var cluster = CreateJoined(AddWithPolicy<WaitsForTwoSuccessors>, Prefer("c"));
+        await StartLeaderAndStandbyAsync(cluster);
+        await JoinColdAsync(cluster, "c", Orders);
+
+        await cluster.StopAsync("a");
+        await Eventually.TrueAsync(() => cluster["c"].Operations().FindElection(Orders) is { Leader: null } or { Term: > 1 });
+        await cluster.JoinAsync("d");
+
+        Assert.NotEqual("c", (await cluster.WaitForLeaderAsync(Orders, afterTerm: 1)).Name);
+        await WaitUntilExcludedAsync(cluster, Orders, "c");
+    }
+
+    [Fact]
+    public async Task A_cold_replica_becomes_eligible_when_a_custom_policy_opens_a_request_after_a_handover()
+    {
+        await using var cluster = CreateJoined(AddWithPolicy<RequiresApprovalOfSuccessors>);
+        await StartLeaderAndStandbyAsync(cluster);
+        await JoinColdAsync(cluster, "c", Orders);
+
+        await cluster.StopAsync("a");
+
+        await WaitForRankAsync(cluster, Orders, "c");
+        Assert.NotNull(cluster["n1"].Operations().FindElection(Orders)!.Request);
+    }
+
+    [Fact]
     public async Task The_vacancy_of_another_application_does_not_make_a_cold_replica_eligible()
     {
         await using var cluster = CreateJoined(
@@ -289,6 +317,10 @@ public sealed class StartingReplicaTests : IDisposable
 
     private static void RequireApproval(ElectionOptions election) => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName;
 
+    private static void AddWithPolicy<TPolicy>(IFailoverBuilder failover)
+        where TPolicy : class, IPromotionPolicy =>
+        failover.AddPromotionPolicy<TPolicy>("custom").AddElection(Orders, election => election.Promotion.Policy = "custom");
+
     private static Task<DrainResult> DrainAsync(TestCluster cluster, bool approve = true, bool dryRun = false)
     {
         var command = new OperatorCommand.DrainMember("a", MaintainedCluster.Note("alice")) { DryRun = dryRun };
@@ -395,6 +427,23 @@ public sealed class StartingReplicaTests : IDisposable
     {
         protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
             Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+    }
+
+    /// <summary>Keeps a handover vacant without a request, so that a starting replica has time to react to the vacancy.</summary>
+    private sealed class WaitsForTwoSuccessors : IPromotionPolicy
+    {
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken)
+        {
+            var successors = context.Evidence.Candidates.Count(candidate => candidate is { Rank: not null, Member: not "a" });
+            return ValueTask.FromResult(
+                context.Term == 0 || successors >= 2 ? PromotionVerdict.Promote() : PromotionVerdict.Wait("a member is missing"));
+        }
+    }
+
+    private sealed class RequiresApprovalOfSuccessors : IPromotionPolicy
+    {
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
+            ValueTask.FromResult(context.Term == 0 ? PromotionVerdict.Promote() : PromotionVerdict.RequireApproval("the leader changes"));
     }
 
     private sealed class WaitsForThree : IPromotionPolicy
