@@ -132,6 +132,11 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 
+    /// <summary>With this seed, the coordinator steps down while the followers' election timeouts are longer than the lease.</summary>
+    [Fact]
+    public void An_announced_step_down_starts_a_Raft_election_despite_the_backoff() =>
+        Assert.Null(Scenario.Of(615_950_925).Run().Violation);
+
     /// <summary>A recovery starts a separate history (docs/design/membership.md#recovery).</summary>
     [Fact]
     public void A_recovered_member_leads_and_stays_apart_from_the_previous_history()

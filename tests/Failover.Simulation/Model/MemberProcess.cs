@@ -299,7 +299,7 @@ internal sealed class MemberProcess
     /// <summary>Starts a Raft election without waiting for the timeout, as the product's <c>CoordinatorLink</c> does.</summary>
     public void ReplaceCoordinator(string coordinator, long? raftTerm)
     {
-        if (ElectsEarly)
+        if (Log.HasVote)
         {
             var rank = Succession.RankOf(Host.Member, coordinator, State.VotersOr(World.ConfiguredVoters), State);
             Host.Raft?.ReplaceCoordinator(coordinator, raftTerm, rank);

@@ -56,7 +56,8 @@ internal sealed record WorldSettings
     /// <inheritdoc cref="RaftGroup.UsesPreVote"/>
     public bool UsesPreVote { get; init; } = true;
 
-    /// <summary>Whether voters skip the election timeout when the coordinator has resigned or its address refuses connections.</summary>
+    /// <summary>Whether voters skip the election timeout when the coordinator's address refuses connections.</summary>
+    /// <remarks>They always skip it when they receive the announcement of a step-down.</remarks>
     public bool ElectsEarly { get; init; }
 
     /// <summary>Whether lease durations change between restarts, as in a rolling upgrade.</summary>
