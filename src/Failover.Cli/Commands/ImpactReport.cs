@@ -112,7 +112,7 @@ internal static class ImpactReport
         { Pause: not null } => (", which is paused. It will have no leader until it is resumed", Tone.Bad, null),
         _ when isDrain && !HasStandby(election) => (". It keeps its leader until another candidate is eligible", Tone.Warning, "explain"),
         _ when !HasStandby(election) => (". It will have no leader until another candidate is eligible", Tone.Bad, "explain"),
-        { Policy.Name: PromotionPolicy.AutomaticName } => ("; a successor is promoted immediately", Tone.Plain, null),
+        { Policy.Name: PromotionPolicy.AutomaticName } => ("; a successor is promoted once the work has stopped", Tone.Plain, null),
         {
             Policy: { AutomaticHandover: true }
                 and ({ Name: PromotionPolicy.OperatorApprovedName } or { Name: PromotionPolicy.WithinLimitsName, WithinLabel: null }),

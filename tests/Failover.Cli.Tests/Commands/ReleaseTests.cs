@@ -40,7 +40,7 @@ public sealed class ReleaseTests
 
         Assert.Equal(0, await tool.RunAsync("drain", "N1", "--reason", "kernel", "--yes"));
 
-        Assert.Contains("a successor is promoted immediately", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("a successor is promoted once the work has stopped", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("n2 leads dispatcher in term 6.", tool.Out.Text, StringComparison.Ordinal);
     }
 
