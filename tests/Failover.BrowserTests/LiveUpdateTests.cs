@@ -65,6 +65,42 @@ public sealed class LiveUpdateTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task The_timeline_has_a_red_mark_for_a_crash_but_not_for_a_handover()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 1, billing: 0);
+        await fleet.StartAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var timeline = new OperatorPage(view).Row(Automatic).Locator(".sparkline");
+
+        var successor = await FailOverAsync(fleet);
+        await Expect(timeline.Locator(".handover-mark")).ToHaveCountAsync(1);
+        await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(0);
+
+        await fleet.CrashAsync(successor);
+        await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(1);
+        await Expect(timeline.Locator(".handover-mark")).ToHaveCountAsync(1);
+        await view.ScreenshotAsync("handover-and-crash");
+    }
+
+    [Fact]
+    public async Task The_drain_dialog_states_that_the_successor_waits_for_the_work_to_stop()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 1, billing: 0);
+        await fleet.StartAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+
+        await page.OpenDialogAsync("drain", fleet.Operations.FindElection(Automatic)!.Leader!.Member);
+
+        await Expect(page.Dialog).ToContainTextAsync($"Another candidate takes over {Automatic} once the leader has stopped its work.");
+        await view.ScreenshotAsync("drain-automatic", fullPage: false);
+    }
+
+    [Fact]
     public async Task The_approval_dialog_marks_a_stopped_standby_and_keeps_it_selectable()
     {
         chromium.Require();

@@ -78,10 +78,12 @@ internal sealed class Fleet : IAsyncDisposable
         await _app.StartAsync(TestContext.Current.CancellationToken);
     }
 
+    public Task CrashAsync(string name) => _crashes.CrashAsync(Members, name);
+
     /// <summary>Stops the leader of the billing elections, and waits until their requests no longer change.</summary>
     public async Task OpenRequestsAsync()
     {
-        await _crashes.CrashAsync(Members, BillingLeader);
+        await CrashAsync(BillingLeader);
         await WaitUntilAsync(status => status.Elections.All(election => IsBilling(election)
             ? election.Request?.Evidence is { OldLeaderAddress: Reachability.Refuses } evidence
                 && evidence.Candidates.Count(candidate => candidate.Rank is not null) == Candidates - 1

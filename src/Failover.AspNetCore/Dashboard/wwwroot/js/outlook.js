@@ -26,7 +26,9 @@ export function outlook(released, isDrain) {
       ` leads ${count(awaiting.size, 'election')} whose policy may require approval. Unless you also approve the handovers, they have no leader until they are approved.`) : null,
     problems.slice(0, MAX_SHOWN).map(([row, problem]) => h('p', { class: 'caution' }, bdi(row.leader), ' leads ', bdi(displayName(row.name)), problem)),
     problems.length > MAX_SHOWN ? h('p', { class: 'caution' }, `${count(problems.length - MAX_SHOWN, 'more election')} may ${isDrain ? 'keep this leader or be left without one' : 'be left without a leader'}.`) : null,
-    others.length > 0 ? h('p', { class: 'small' }, 'Another candidate takes over ', others.length === 1 ? bdi(displayName(others[0].name)) : count(others.length, 'election'), ' immediately.') : null,
+    others.length > 0 ? h('p', { class: 'small' }, 'Another candidate takes over ',
+      others.length === 1 ? bdi(displayName(others[0].name)) : count(others.length, 'election'),
+      ' once the leader has stopped its work.') : null,
   ].flat().filter(Boolean);
 }
 

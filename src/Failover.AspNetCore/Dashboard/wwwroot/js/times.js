@@ -9,6 +9,7 @@ const MIN_VACANCY_PX = 4;
 const MIN_WINDOW_MS = 10_000;
 const MAX_OUTAGES = 32;
 const CHARACTER_WIDTH = 7.2;
+const PLANNED_CAUSES = ['HandedOver', 'Goodbye'];
 
 /** The time window of the timelines, and the outages that this page has observed. The log cannot record an outage while it lasts. */
 export class Times {
@@ -56,9 +57,9 @@ function layOut(election, times) {
   // All timelines share one axis, which is shorter than the window if nothing shown is that old.
   const start = Math.max(times.earliest, times.windowSeconds > 0 ? now - times.windowSeconds * 1000 : 0);
 
-  // Vacancies are drawn last, so that a short one stays visible.
+  // Vacancies are drawn last, so that a short one stays visible. A planned one must not cover a failure.
   const spans = all.map(span => ({ ...span, isCurrent: span.to === Infinity, to: Math.min(span.to, now) })).filter(span => span.to >= start)
-    .sort((a, b) => Number(!a.leader) - Number(!b.leader));
+    .sort((a, b) => Number(!a.leader) - Number(!b.leader) || Number(!a.isPlanned) - Number(!b.isPlanned));
   return { spans, start, now, x: at => ((Math.max(start, at) - start) / (now - start)) * 100 };
 }
 
@@ -68,10 +69,12 @@ function spansOf({ history, leader, since, cause }) {
     const from = Date.parse(record.at);
     const next = history[index + 1];
     const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs - (next.detectionMs ?? 0) : leader ? Infinity : Date.parse(since));
-    return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [{ from: to, to: Date.parse(next.at), why: causeOf(next.cause) }] : [])];
+    return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [vacancy(to, Date.parse(next.at), next.cause)] : [])];
   });
-  return leader ? spans : [...spans, { from: Date.parse(since), to: Infinity, why: causeOf(cause) }];
+  return leader ? spans : [...spans, vacancy(Date.parse(since), Infinity, cause)];
 }
+
+const vacancy = (from, to, cause) => ({ from, to, why: causeOf(cause), isPlanned: PLANNED_CAUSES.includes(cause) });
 
 // The majority was lost at some time between the last contact and the first report, so that interval is unknown.
 const withOutage = (spans, outage) => spans.flatMap(span => {
@@ -102,13 +105,13 @@ function bar(span, x, leaderClass) {
     : span.isUnknown ? 'Unknown: the majority was lost during this time' : `No leader for ${length}: ${span.why}`;
   const rect = s('rect', { class: span.leader ? leaderClass : span.isUnknown ? 'unknown' : 'gap', x: `${Math.min(x(span.from), 100 - width)}%`, width: `${width}%`, height: '100%' },
     s('title', null, title));
-  return span.why ? [vacancyMark(x(span.from) + width / 2, title), rect] : rect;
+  return span.why ? [vacancyMark(span.isPlanned ? 'handover-mark' : 'gap-mark', x(span.from) + width / 2, title), rect] : rect;
 }
 
 /** A mark of a fixed width, which a longer vacancy covers. It is shifted in proportion to its position, so that it fits at both ends. */
-function vacancyMark(percent, title) {
+function vacancyMark(kind, percent, title) {
   const transform = `translate(${(-MIN_VACANCY_PX * percent) / 100})`;
-  return s('rect', { class: 'gap-mark', x: `${percent}%`, width: MIN_VACANCY_PX, height: '100%', transform }, s('title', null, title));
+  return s('rect', { class: kind, x: `${percent}%`, width: MIN_VACANCY_PX, height: '100%', transform }, s('title', null, title));
 }
 
 function label(span, x, width) {

@@ -37,7 +37,7 @@ const drillOutcomes = {
 };
 
 const policies = {
-  'automatic': 'promotes the best candidate immediately',
+  'automatic': 'promotes the best candidate without approval',
   'operator-approved': 'requires an operator’s approval',
   'automatic-within-limits': 'requires approval only beyond its limits',
 };
