@@ -174,7 +174,7 @@ public sealed class LessonAccessibilityTests(Chromium chromium) : IAsyncLifetime
     public async Task Zooming_to_200_percent_doubles_the_base_font_size_and_cuts_nothing_off()
     {
         await OpenAsync("index.html");
-        foreach (var (width, height) in new[] { (1920, 1080), (1280, 800), (1024, 768) })
+        foreach (var (width, height) in new[] { (1920, 1080), (1280, 800), (1024, 768), (960, 950) })
         {
             var normal = await MeasureTextAsync(width, height);
 
@@ -186,23 +186,26 @@ public sealed class LessonAccessibilityTests(Chromium chromium) : IAsyncLifetime
         {
             await Page.SetViewportSizeAsync(width, height);
             await ShowAsync(_lesson["tie"]!);
-            await _view.ScreenshotAsync($"lesson-zoom-{width}");
+            await _view.ScreenshotAsync($"lesson-zoom-{width}x{height}");
             Assert.Empty(await new ComparisonView(_view).LayoutProblemsAsync());
             return await Page.EvaluateAsync<double>("parseFloat(getComputedStyle(document.body).fontSize)");
         }
     }
 
-    [Fact]
-    public async Task A_projector_with_1024_by_768_pixels_needs_no_scrolling()
+    [Theory]
+    [InlineData(1024, 768)]
+    [InlineData(960, 950)]
+    public async Task A_small_projector_or_half_a_screen_needs_no_scrolling(int width, int height)
     {
-        await Page.SetViewportSizeAsync(1024, 768);
+        await Page.SetViewportSizeAsync(width, height);
         await OpenAsync("index.html");
-        foreach (var (_, snapshot) in _lesson)
+        foreach (var (name, snapshot) in _lesson)
         {
             await ShowAsync(snapshot!);
+            await _view.ScreenshotAsync($"lesson-fits-{width}-{name}");
 
             var size = await Page.Locator("html").EvaluateAsync<int[]>("root => [root.scrollWidth, root.scrollHeight]");
-            Assert.Equal([1024, 768], size);
+            Assert.Equal([width, height], size);
         }
     }
 

@@ -1,6 +1,6 @@
 // Finds text on the lesson's page that overlaps other text or a plot, or that is cut off. Returns one sentence per problem.
 () => {
-  const TOLERANCE = 1, NARROW = 1000;
+  const TOLERANCE = 1;
   const problems = [];
   const isShown = element => element.checkVisibility({ checkVisibilityCSS: true });
   const overlap = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > TOLERANCE
@@ -22,7 +22,7 @@
   }
 
   // Only a narrow screen may scroll, and only vertically.
-  const isNarrow = innerWidth <= NARROW;
+  const isNarrow = innerWidth <= 800 || (innerWidth <= 1000 && innerHeight <= 540);
   const screen = { left: 0, right: innerWidth, top: isNarrow ? -Infinity : 0, bottom: isNarrow ? Infinity : innerHeight };
   const curves = [...document.querySelectorAll('.plot .area')].filter(isShown).map(curve => curve.getBoundingClientRect());
   lines.forEach((line, index) => {
