@@ -4,7 +4,7 @@ namespace Samples.Tests.Outbox;
 
 /// <summary>
 /// Deadlocks the leader's relay with the default timings, and does not restart its process. These tests need an idle machine, because an
-/// expired lease would replace the leader without the progress check.
+/// expired lease would replace the leader without the progress timeout.
 /// </summary>
 [Collection<RunsAlone>]
 public sealed class OutboxDeadlockTests : IAsyncDisposable
@@ -50,6 +50,7 @@ public sealed class OutboxDeadlockTests : IAsyncDisposable
 
         Output.WriteLine($"The next order was shipped {Clock.GetElapsedTime(deadlocked).TotalSeconds:F1} s after the deadlock.");
         Assert.True(leader.Process.HasExited, "The successor works alongside the deadlocked relay.");
+        await AssertRelayWasReportedAsync();
         await AssertReplacedAsync(leader, places, exitCode);
     }
 
@@ -59,7 +60,14 @@ public sealed class OutboxDeadlockTests : IAsyncDisposable
         var deadlocked = Clock.GetTimestamp();
 
         await leader.Process.Exited.WaitAsync(HangTimeout, TestContext.Current.CancellationToken);
+        await AssertRelayWasReportedAsync();
+
+        // The exit causes both notifications, so their order is undefined.
         var alert = await _shop.Alerts.NextAsync();
+        if (alert.Event == "service-stuck-resolved")
+        {
+            alert = await _shop.Alerts.NextAsync();
+        }
 
         Output.WriteLine($"{Clock.GetElapsedTime(deadlocked).TotalSeconds:F1} s after the deadlock: {alert.Text}");
         Assert.Equal("request-opened", alert.Event);
@@ -76,6 +84,13 @@ public sealed class OutboxDeadlockTests : IAsyncDisposable
         Assert.Equal(HttpStatusCode.OK, await leader.GetStatusAsync($"/deadlock?at={string.Join("&at=", places)}"));
         await leader.WaitForLogAsync("Deadlocked in Relay");
         return leader;
+    }
+
+    private async Task AssertRelayWasReportedAsync()
+    {
+        var alert = await _shop.Alerts.NextAsync();
+        Assert.Equal("service-stuck", alert.Event);
+        Assert.Contains("OutboxRelay", alert.Text, StringComparison.Ordinal);
     }
 
     private async Task AssertReplacedAsync(OutboxReplica leader, string[] places, int exitCode)
