@@ -29,6 +29,20 @@ public sealed class ExampleTests
     [Fact]
     public Task The_failover_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("DispatcherTests"));
 
+    [Fact]
+    public async Task The_hang_test_of_the_testing_guide_passes()
+    {
+        try
+        {
+            await RunAsync(new DocsPage("docs/guides/testing.md").Load("PollerTests"));
+        }
+        finally
+        {
+            // StopHost sets the exit code of the process.
+            Environment.ExitCode = 0;
+        }
+    }
+
     [Theory]
     [InlineData("Failover__Join", "{0}")]
     [InlineData("Failover__Members", "n1={0}")]

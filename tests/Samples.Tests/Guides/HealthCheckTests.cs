@@ -4,8 +4,6 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Microsoft.Extensions.Options;
-using Microsoft.Extensions.Time.Testing;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
@@ -71,7 +69,7 @@ public sealed class HealthCheckTests
     }
 
     [Theory]
-    [InlineData("AddCheck<ProgressCheck>", false)]
+    [InlineData("AddCheck<DiskCheck>", false)]
     [InlineData("Add the filter to your existing endpoint", false)]
     [InlineData("/health/leader", true)]
     public async Task A_filtered_endpoint_fails_until_the_keys_have_been_read(string example, bool needsElection)
@@ -96,31 +94,21 @@ public sealed class HealthCheckTests
     }
 
     [Fact]
-    public async Task A_leader_that_makes_no_progress_gives_up_all_its_elections_and_keeps_serving()
+    public async Task A_leader_whose_disk_is_full_gives_up_all_its_elections_and_keeps_serving()
     {
-        await using var cluster = CreateCluster("AddCheck<ProgressCheck>", services =>
+        await using var cluster = CreateCluster("AddCheck<DiskCheck>", services => services.Configure<FailoverOptions>(options =>
         {
-            services.AddSingleton<TimeProvider>(new FakeTimeProvider(TimeProvider.System.GetUtcNow()));
-            services.Configure<FailoverOptions>(options =>
-            {
-                options.HealthCheckInterval = TimeSpan.FromMilliseconds(50);
-                options.UnhealthyGracePeriod = TimeSpan.FromSeconds(2);
-            });
-        });
+            options.HealthCheckInterval = TimeSpan.FromMilliseconds(50);
+            options.UnhealthyGracePeriod = TimeSpan.FromSeconds(2);
+        }));
         await cluster.StartAsync();
-        await ExistingApplication.AssertUnchangedAsync(cluster.Leader, cluster.Standby);
 
-        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Standby, seconds: 3_600));
-        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 59));
-        ((dynamic)GetProgressCheck(cluster.Leader)).RecordProgress();
-        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 59));
-
-        Assert.Equal(HealthStatus.Unhealthy, await CheckProgressAfterAsync(cluster.Leader, seconds: 1));
-        Assert.Equal(HttpStatusCode.OK, await GetAsync(cluster.Leader, "/health"));
+        cluster.Leader.Application.Configuration["MinFreeBytes"] = $"{long.MaxValue}";
 
         await cluster.Standby.GetElection("orders").WaitForLeadershipAsync(Token).SoonAsync();
         await cluster.Standby.GetElection(ExistingApplication.Election).WaitForLeadershipAsync(Token).SoonAsync();
-        Assert.Equal(HealthStatus.Healthy, await CheckProgressAfterAsync(cluster.Standby, seconds: 59));
+        await cluster.Leader.Log.WaitForAsync(1301);
+        await ExistingApplication.AssertUnchangedAsync(cluster.Leader, cluster.Standby);
     }
 
     private static RecipeCluster CreateCluster(string example, Action<IServiceCollection>? prepare = null) =>
@@ -150,17 +138,6 @@ public sealed class HealthCheckTests
         using var client = member.Application.GetTestClient();
         using var response = await client.GetAsync(new Uri(path, UriKind.Relative), Token);
         return response.StatusCode;
-    }
-
-    private static IHealthCheck GetProgressCheck(RecipeMember member) => member.Get<IOptions<HealthCheckServiceOptions>>().Value
-        .Registrations.Single(check => check.Tags.Contains("progress"))
-        .Factory(member.Application.Services);
-
-    private static async Task<HealthStatus> CheckProgressAfterAsync(RecipeMember member, int seconds)
-    {
-        ((FakeTimeProvider)member.Get<TimeProvider>()).Advance(TimeSpan.FromSeconds(seconds));
-        var result = await GetProgressCheck(member).CheckHealthAsync(new HealthCheckContext(), Token);
-        return result.Status;
     }
 
     private sealed class PendingKeys(TaskCompletionSource<IReadOnlyCollection<string>> keys) : IElectionKeySource

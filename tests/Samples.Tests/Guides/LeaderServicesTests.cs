@@ -2,6 +2,7 @@ using Failover;
 using Failover.Fencing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Samples.Tests.Docs;
 using FakeElection = Failover.Testing.FakeElection;
 
@@ -24,6 +25,7 @@ public sealed class LeaderServicesTests
         new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("AddLeaderService<InvoiceSender>");
 
     private readonly ManualTime _time = new();
+    private readonly ProgressCounter _progress = new();
 
     [Fact]
     public async Task The_loop_works_on_the_leader_and_leaves_the_application_unchanged()
@@ -34,6 +36,7 @@ public sealed class LeaderServicesTests
         var member = await cluster.StartVoterAsync();
 
         await Eventually.TrueAsync(() => rounds > 0);
+        Assert.Equal(TimeSpan.FromMinutes(1), member.Get<IOptions<FailoverOptions>>().Value.Elections["invoices"].ProgressTimeout);
         await ExistingApplication.AssertUnchangedAsync(member);
     }
 
@@ -50,11 +53,40 @@ public sealed class LeaderServicesTests
 
         await Assert.ThrowsAsync<IOException>(running.SoonAsync);
         Assert.Equal(61, rounds);
+        Assert.Equal(1, _progress.Reports);
     }
 
     [Fact]
     public Task The_loop_does_not_retry_a_rejected_term() =>
         Assert.ThrowsAsync<StaleTermException>(RunLoopAsync(() => throw new StaleTermException(1, 2)).SoonAsync);
+
+    /// <summary>The production checklist's advice for a broken release.</summary>
+    [Fact]
+    public async Task A_standby_notices_a_missing_registration_only_if_it_resolves_the_round()
+    {
+        await using var cluster = new RecipeCluster(Loop, services => services.Configure<FailoverOptions>(own => own.Candidate = false));
+
+        var standby = await cluster.StartVoterAsync();
+
+        Assert.Empty(cluster.Errors);
+        await using var scope = standby.Application.Services.CreateAsyncScope();
+        Assert.Throws<InvalidOperationException>(() => scope.ServiceProvider.GetRequiredService(Loop.Method.Module.GetType("IInvoices")!));
+    }
+
+    [Fact]
+    public async Task A_standby_that_validates_its_options_does_not_start_without_a_setting()
+    {
+        await using var cluster = new RecipeCluster(Loop, services => services
+            .Configure<FailoverOptions>(own => own.Candidate = false)
+            .AddOptions<Dictionary<string, string>>()
+            .BindConfiguration("Invoices")
+            .Validate(settings => settings.ContainsKey("Sender"), "Set Invoices:Sender.")
+            .ValidateOnStart());
+
+        var error = await Assert.ThrowsAsync<OptionsValidationException>(cluster.StartVoterAsync);
+
+        Assert.Equal("Set Invoices:Sender.", error.Message);
+    }
 
     [Fact]
     public async Task A_service_that_steps_down_leaves_the_other_election_and_the_application_unchanged()
@@ -91,6 +123,6 @@ public sealed class LeaderServicesTests
         var loop = (LeaderService)ActivatorUtilities.CreateInstance(services, Loop.Method.Module.GetType("InvoiceSender")!, _time);
         var election = new FakeElection("invoices");
         election.Grant();
-        await election.RunAsync(loop);
+        await election.RunAsync(_progress.Wrap(loop));
     }
 }

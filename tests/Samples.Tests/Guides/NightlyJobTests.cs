@@ -147,6 +147,24 @@ public sealed class NightlyJobTests : IDisposable
     }
 
     [Fact]
+    public async Task It_reports_progress_every_minute_even_if_nothing_is_due()
+    {
+        RequireTimeZone();
+        _clock.SetUtcNow(new DateTimeOffset(2026, 12, 1, 4, 0, 0, TimeSpan.Zero));
+        var progress = new ProgressCounter();
+        var election = Elect(1);
+        var running = election.RunAsync(progress.Wrap(CreateJob()));
+
+        await _clock.PassAsync(TimeSpan.FromMinutes(1));
+        await _clock.WaitForTimerAsync(TimeSpan.FromMinutes(1));
+        election.Revoke();
+        await running;
+
+        Assert.Equal(2, progress.Reports);
+        Assert.Single(Reports());
+    }
+
+    [Fact]
     public async Task The_name_is_sent_with_the_type_of_its_column()
     {
         RequireTimeZone();
