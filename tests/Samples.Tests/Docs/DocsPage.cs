@@ -79,13 +79,17 @@ internal sealed partial class DocsPage
         .Select(hole => $"{tree.FilePath}: {hole}")));
 
     /// <summary>A type of the page, ready to be used: as the last example has it.</summary>
-    public Type Load(string type) => Load(_examples.Last(example => example.GetTypeByMetadataName(type) is not null), type);
+    public Type Load(string type) => Load(Emit(_examples.Last(example => example.GetTypeByMetadataName(type) is not null)), type);
 
     /// <summary>
     /// Returns the statements of the only example that contains the text, as a function that runs them on the caller's <c>builder</c> and
     /// returns the application.
     /// </summary>
-    public Func<WebApplicationBuilder, WebApplication> LoadApplication(string text)
+    public Func<WebApplicationBuilder, WebApplication> LoadApplication(string text) =>
+        Load(CompileApplication(text), "Example").GetMethod("Build")!.CreateDelegate<Func<WebApplicationBuilder, WebApplication>>();
+
+    /// <summary>Returns an assembly that has the function of <see cref="LoadApplication"/> as <c>Example.Build</c>.</summary>
+    public byte[] CompileApplication(string text)
     {
         var example = _examples.Single(example => example.SyntaxTrees[^1].ToString().Contains(text, StringComparison.Ordinal));
         var root = example.SyntaxTrees[^1].GetCompilationUnitRoot();
@@ -107,15 +111,17 @@ internal sealed partial class DocsPage
             """;
         var library = example.ReplaceSyntaxTree(example.SyntaxTrees[^1], CSharpSyntaxTree.ParseText(code, Language))
             .WithOptions(example.Options.WithOutputKind(OutputKind.DynamicallyLinkedLibrary));
-        return Load(library, "Example").GetMethod("Build")!.CreateDelegate<Func<WebApplicationBuilder, WebApplication>>();
+        return Emit(library);
     }
 
-    private static Type Load(CSharpCompilation example, string type)
+    private static Type Load(byte[] assembly, string type) => Assembly.Load(assembly).GetType(type, throwOnError: true)!;
+
+    private static byte[] Emit(CSharpCompilation example)
     {
         using var code = new MemoryStream();
         var result = example.Emit(code);
         Assert.True(result.Success, string.Join('\n', result.Diagnostics));
-        return Assembly.Load(code.ToArray()).GetType(type, throwOnError: true)!;
+        return code.ToArray();
     }
 
     private static CompilationUnitSyntax Parse(string code) => (CompilationUnitSyntax)CSharpSyntaxTree.ParseText(code, Language).GetRoot();

@@ -40,10 +40,10 @@ internal sealed class AlertReceiver : IAsyncDisposable
         return receiver;
     }
 
-    public async Task<ReceivedAlert> NextAsync()
+    public async Task<ReceivedAlert> NextAsync(TimeSpan? timeout = null)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromMinutes(2));
+        patience.CancelAfter(timeout ?? TimeSpan.FromMinutes(2));
         return await _alerts.Reader.ReadAsync(patience.Token);
     }
 

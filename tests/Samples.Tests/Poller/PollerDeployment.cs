@@ -1,0 +1,154 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Samples.Tests.Docs;
+using Samples.Tests.Guides;
+using Samples.Tests.Outbox;
+
+namespace Samples.Tests.Poller;
+
+/// <summary>
+/// The loop, the registration and the settings of <c>docs/guides/leader-services.md</c> in three processes, with PostgreSQL and a webhook.
+/// </summary>
+internal sealed class PollerDeployment(string policy) : IAsyncDisposable
+{
+    private const string Page = "docs/guides/leader-services.md";
+
+    private const string DelegatingInvoices =
+        """
+        sealed class DelegatingInvoices(Func<Leadership, CancellationToken, Task> round) : IInvoices
+        {
+            public Task SendDueAsync(Leadership leadership, CancellationToken lost) => round(leadership, lost);
+        }
+        """;
+
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(4);
+
+    private static readonly byte[] Guide =
+        new DocsPage(Page, edit: code => code + DelegatingInvoices).CompileApplication("AddLeaderService<InvoiceSender>");
+
+    private readonly TempDirectory _folder = new();
+    private readonly HttpClient _http = new();
+    private AlertReceiver? _alerts;
+
+    public PostgresServer Database { get; } = new();
+
+    public MailServer Mail { get; } = new();
+
+    public AlertReceiver Alerts => _alerts!;
+
+    public IReadOnlyList<PollerReplica> Replicas { get; } = [new("web1"), new("web2"), new("web3")];
+
+    public string Output => string.Join('\n', Replicas.SelectMany(replica => replica.Output));
+
+    private string Api => $"{Replicas.First(replica => !replica.Process.HasExited).Url}/failover";
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>Polls slowly, because several deployments wait for minutes on one machine.</summary>
+    public static Task WaitAsync(string failure, Func<Task<bool>> condition) => Eventually.TrueAsync(
+        failure,
+        async () =>
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(250), TimeProvider.System, Token);
+            return await condition();
+        },
+        HangTimeout);
+
+    /// <summary>Returns when all replicas are candidates, and the leader has completed a round.</summary>
+    public async Task StartAsync()
+    {
+        await Database.CreateAsync();
+        await Database.QueryAsync(
+            $"""
+            {PostgresDatabase.CreateFence};
+            CREATE TABLE invoice (id SERIAL PRIMARY KEY, repeats BOOLEAN NOT NULL, sent_by TEXT);
+            GRANT ALL ON fence, invoice TO shop;
+            """);
+        await Mail.StartAsync();
+        _alerts = await AlertReceiver.StartAsync();
+
+        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, Page), Token);
+        var settings = JsonNode.Parse(page.Split("```json")[1].Split("```")[0])!;
+        settings["Failover"]!["Alerts"]!["Webhook"]!.ReplaceWith(_alerts.Address);
+        await File.WriteAllTextAsync(_folder.PathOf("appsettings.json"), settings.ToJsonString(), Token);
+        await File.WriteAllBytesAsync(_folder.PathOf("guide.dll"), Guide, Token);
+
+        await Task.WhenAll(Replicas.Select(StartReplicaAsync));
+        await WaitAsync("no round is completed", () => Task.FromResult(CountLines("Completed a round") > 0));
+        await WaitAsync("a replica is no candidate", async () => (await ReadElectionAsync())["candidates"]!.AsArray().Count == 3);
+    }
+
+    public async Task StartReplicaAsync(PollerReplica replica)
+    {
+        var starts = replica.TimesOf("Application started").Length;
+        await replica.StartAsync(
+        [
+            $"--contentRoot={_folder}",
+            $"--Guide={_folder.PathOf("guide.dll")}",
+            $"--LockFile={_folder.PathOf("round.lock")}",
+            $"--Database={Database.ConnectionString}",
+            $"--Mail={Mail.Address}",
+            "--Logging:LogLevel:Microsoft.AspNetCore=Warning",
+            $"--Failover:DataDirectory={_folder.PathOf(replica.Name)}",
+            $"--Failover:Elections:invoices:Promotion:Policy={policy}",
+            .. Replicas.Select(member => $"--Failover:Members:{member.Name}={member.ClusterAddress}"),
+        ]);
+        await WaitAsync($"{replica.Name} has not started", () =>
+        {
+            Assert.False(replica.Process.HasExited, Output);
+            return Task.FromResult(replica.TimesOf("Application started").Length > starts);
+        });
+    }
+
+    public int CountLines(string text) => Replicas.Sum(replica => replica.TimesOf(text).Length);
+
+    public async Task<JsonNode> ReadElectionAsync() => (await _http.GetFromJsonAsync<JsonNode>($"{Api}/elections/invoices", Token))!;
+
+    public async Task<long> ReadTermAsync() => (long)(await ReadElectionAsync())["term"]!;
+
+    public async Task<PollerReplica> ReadLeaderAsync()
+    {
+        var name = (string?)(await ReadElectionAsync())["leader"]?["member"];
+        return Replicas.Single(replica => replica.Name == name);
+    }
+
+    /// <summary>Adds invoices, whose ids count from 1. An invoice that repeats is due in every round.</summary>
+    public Task AddInvoicesAsync(int count, bool repeats = false) =>
+        Database.QueryAsync($"INSERT INTO invoice (repeats) SELECT {repeats} FROM generate_series(1, {count})");
+
+    public Task<long> CountUnsentAsync() => Database.ReadNumberAsync("SELECT count(*) FROM invoice WHERE sent_by IS NULL");
+
+    /// <summary>Waits until every invoice is saved as sent, and returns the replica that sent the last one.</summary>
+    public async Task<PollerReplica> WaitUntilSentAsync()
+    {
+        await WaitAsync("an invoice is not sent", async () => await CountUnsentAsync() == 0);
+        var name = (string?)await Database.QueryAsync("SELECT sent_by FROM invoice ORDER BY id DESC");
+        return Replicas.Single(replica => replica.Name == name);
+    }
+
+    /// <summary>Waits for the next notification, which must have this event.</summary>
+    public async Task<ReceivedAlert> ExpectAlertAsync(string expected)
+    {
+        var alert = await Alerts.NextAsync(HangTimeout);
+        Assert.True(alert.Event == expected, $"Expected {expected}, but received {alert}");
+        return alert;
+    }
+
+    /// <summary>Sends a command to the management API.</summary>
+    public async Task PostAsync(string path, object command)
+    {
+        using var response = await _http.PostAsJsonAsync($"{Api}/{path}", command, Token);
+        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Token));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var part in (IAsyncDisposable?[])[.. Replicas, _alerts, Mail, Database])
+        {
+            await (part?.DisposeAsync() ?? ValueTask.CompletedTask);
+        }
+
+        _http.Dispose();
+        _folder.Dispose();
+    }
+}
