@@ -13,8 +13,9 @@ internal sealed class PauseCommand : ElectionCommand
             $"Suspends promotions and promotion requests. The current leader continues. {NoSuccessor}",
             ReasonRule.Required,
             confirms: false,
-            new Example("pause dispatcher --for 10m --reason 'the job corrupts data'", "Starts no new leader for ten minutes."),
-            new Example("pause orders --reason 'schema migration'", "Pauses every partition of the set orders."))
+            new Example("pause dispatcher --for 10m --reason 'the standbys lag'", "Starts no new leader for ten minutes."),
+            new Example(
+                "pause orders --reason 'the standbys lag'", "Pauses every partition of orders. To stop their work, also run resign."))
     {
         Options.Add(_for);
     }

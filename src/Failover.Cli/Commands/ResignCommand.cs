@@ -11,7 +11,7 @@ internal sealed class ResignCommand : ElectionCommand
             "Makes the leader resign. The election's policy chooses the successor, and may require approval.",
             ReasonRule.Required,
             confirms: true,
-            new Example("resign dispatcher --reason 'stop the work until the database is back'", "Asks for confirmation first."))
+            new Example("resign dispatcher --reason 'the leader has a bad disk'", "Asks for confirmation first."))
     {
         Options.Add(_term);
     }
