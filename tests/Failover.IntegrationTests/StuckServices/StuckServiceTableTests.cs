@@ -2,7 +2,7 @@ using Failover.Administration;
 
 namespace Failover.IntegrationTests.StuckServices;
 
-/// <summary>Every cell of the table "When a service does not stop" in docs/guides/service-failures.md.</summary>
+/// <summary>Every cell of the table "Stuck services" in docs/reference/configuration.md.</summary>
 public sealed class StuckServiceTableTests
 {
     private static readonly TimeSpan NobodyLeadsFor = TimeSpan.FromSeconds(30);
