@@ -81,9 +81,9 @@ jobs:
           cp LICENSE native
           cd native
           if [ "$RUNNER_OS" = Windows ]; then
-            7z a "../archives/failover-$RUNTIME.zip" failover.exe LICENSE
+            7z a "../archives/failover-$RUNTIME.zip" failover.exe LICENSE THIRD-PARTY-NOTICES.txt
           else
-            tar -czf "../archives/failover-$RUNTIME.tar.gz" failover LICENSE
+            tar -czf "../archives/failover-$RUNTIME.tar.gz" failover LICENSE THIRD-PARTY-NOTICES.txt
           fi
       - uses: actions/upload-artifact@v7
         with:

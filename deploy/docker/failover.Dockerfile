@@ -13,7 +13,7 @@ RUN dotnet publish src/Failover.Cli -c Release --use-current-runtime -p:NativeTo
 
 FROM mcr.microsoft.com/dotnet/runtime-deps:10.0 AS native
 WORKDIR /app
-COPY --from=build-native /app/failover .
+COPY --from=build-native /app/failover /app/THIRD-PARTY-NOTICES.txt ./
 ENV PATH=/app:$PATH
 RUN mkdir /data && chown $APP_UID /data
 # Change this before the first start: data directories and certificates are bound to it.

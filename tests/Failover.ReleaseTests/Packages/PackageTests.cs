@@ -29,6 +29,17 @@ public sealed partial class PackageTests(PackedFeed packages)
     [Fact]
     public void Packages_are_complete() => Assert.All(PackedFeed.Libraries, AssertComplete);
 
+    /// <summary>The tools folder is the output of <c>dotnet publish</c>, from which the native archives also take the file.</summary>
+    [Theory]
+    [InlineData("THIRD-PARTY-NOTICES.txt")]
+    [InlineData("tools/net10.0/any/THIRD-PARTY-NOTICES.txt")]
+    public void The_CLI_package_contains_the_third_party_notices(string entry)
+    {
+        using var package = Open("Failover.Cli");
+
+        Assert.Contains("Package: DotNext.Net.Cluster", Read(package, entry), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("Failover", "Failover.Core")]
     [InlineData("Failover.Testing", "Failover")]
