@@ -28,13 +28,12 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
 
     private readonly TempDirectory _folder = new();
     private readonly HttpClient _http = new();
+    private readonly HashSet<string> _alertIds = [];
     private AlertReceiver? _alerts;
 
     public PostgresServer Database { get; } = new();
 
     public MailServer Mail { get; } = new();
-
-    public AlertReceiver Alerts => _alerts!;
 
     public IReadOnlyList<PollerReplica> Replicas { get; } = [new("web1"), new("web2"), new("web3")];
 
@@ -129,10 +128,18 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
     /// <summary>Waits for the next notification, which must have this event.</summary>
     public async Task<ReceivedAlert> ExpectAlertAsync(string expected)
     {
-        var alert = await Alerts.NextAsync(HangTimeout);
+        ReceivedAlert alert;
+        do
+        {
+            alert = await _alerts!.NextAsync(HangTimeout);
+        }
+        while (!IsNew(alert));
+
         Assert.True(alert.Event == expected, $"Expected {expected}, but received {alert}");
         return alert;
     }
+
+    public void AssertNoNewAlert() => Assert.DoesNotContain(_alerts!.Others(), IsNew);
 
     /// <summary>Sends a command to the management API.</summary>
     public async Task PostAsync(string path, object command)
@@ -151,4 +158,10 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
         _http.Dispose();
         _folder.Dispose();
     }
+
+    /// <summary>
+    /// Deduplicates by id, as the manual requires of a receiver. A coordinator that becomes the leader steps down, and its successor
+    /// resends the notifications of the last minute.
+    /// </summary>
+    private bool IsNew(ReceivedAlert alert) => _alertIds.Add(alert.Id);
 }

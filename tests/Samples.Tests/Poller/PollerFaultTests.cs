@@ -16,9 +16,9 @@ public sealed class PollerFaultTests : IAsyncDisposable
 
     private readonly Scenario[] _scenarios =
     [
+        new(HangEverywhereNotifiesOnceAsync, new("automatic")),
         new(HealthyWorkKeepsItsTermAsync, new("automatic")),
         new(HangOnTheLeaderMovesTheWorkAsync, new("automatic")),
-        new(HangEverywhereNotifiesOnceAsync, new("automatic")),
         new(RowThatAlwaysThrowsNotifiesOnceAsync, new("automatic")),
         new(DeadlockEndsTheProcessAsync, new("automatic")),
         new(FirstMissOpensARequestAsync, new("operator-approved")),
@@ -45,7 +45,15 @@ public sealed class PollerFaultTests : IAsyncDisposable
             await scenario.Shop.StartAsync();
         }
 
-        await Task.WhenAll(_scenarios.Select(scenario => RunAsync(scenario, scenario.Run)));
+        // Simultaneous failovers would compete for the CPU, and distort the reported times.
+        List<Task> running = [];
+        foreach (var scenario in _scenarios)
+        {
+            running.Add(RunAsync(scenario, scenario.Run));
+            await Task.Delay(TimeSpan.FromSeconds(7), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+
+        await Task.WhenAll(running);
         await Task.WhenAll(_scenarios.Select(scenario => RunAsync(scenario, AssertNoOverlapOrFurtherNotificationAsync)));
     }
 
@@ -195,7 +203,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
     private static async Task<TimeSpan> RepairAsync(PollerDeployment shop, ReceivedAlert failing)
     {
         Assert.Equal(1, await shop.CountUnsentAsync());
-        Assert.Empty(shop.Alerts.Others());
+        shop.AssertNoNewAlert();
         var repaired = Now;
         shop.Mail.Repair();
 
