@@ -29,7 +29,7 @@ public sealed class LiveUpdateTests(Chromium chromium)
         Assert.DoesNotMatch(@"\d s\b", await view.Page.Locator("#members").AriaSnapshotAsync());
         Assert.DoesNotMatch(@"\d s\b", await view.Page.Locator("td.duration").AriaSnapshotAsync());
 
-        var successor = await FailOverAsync(fleet);
+        var successor = await FailOverAsync(fleet, leader => fleet.Members.StopAsync(leader));
 
         var expected = $"{successor} leads {Automatic}";
         await Expect(view.Page.Locator("#announcer")).ToContainTextAsync(expected);
@@ -42,7 +42,7 @@ public sealed class LiveUpdateTests(Chromium chromium)
         chromium.Require();
         await using var fleet = new Fleet(applications: 3, elections: 1, billing: 0) { Partitions = 2 };
         await fleet.StartAsync();
-        await FailOverAsync(fleet);
+        await FailOverAsync(fleet, fleet.CrashAsync);
         await using var view = await chromium.OpenAsync();
         await view.Page.RouteAsync("**/overview*", BackdateFirstTermAsync);
         await view.GoAsync(fleet.Address);
@@ -74,7 +74,7 @@ public sealed class LiveUpdateTests(Chromium chromium)
         await view.GoAsync(fleet.Address);
         var timeline = new OperatorPage(view).Row(Automatic).Locator(".sparkline");
 
-        var successor = await FailOverAsync(fleet);
+        var successor = await FailOverAsync(fleet, leader => fleet.Members.StopAsync(leader));
         await Expect(timeline.Locator(".handover-mark")).ToHaveCountAsync(1);
         await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(0);
 
@@ -132,11 +132,14 @@ public sealed class LiveUpdateTests(Chromium chromium)
     }
 
     /// <summary>Stops the leader, and returns its successor.</summary>
-    private static async Task<string> FailOverAsync(Fleet fleet)
+    private static async Task<string> FailOverAsync(Fleet fleet, Func<string, Task> stop)
     {
         var before = fleet.Operations.FindElection(Automatic)!;
-        await fleet.Members.StopAsync(before.Leader!.Member);
-        return (await fleet.Members.WaitForLeaderAsync(Automatic, before.Term)).Name;
+        await stop(before.Leader!.Member);
+
+        // WaitForLeaderAsync would throw during the vacancy, because the witnesses do not register the election.
+        await Eventually.TrueAsync(() => fleet.Operations.FindElection(Automatic)!.Term > before.Term);
+        return fleet.Operations.FindElection(Automatic)!.Leader!.Member;
     }
 
     /// <summary>Makes the election old, because the timeline of a new one spans only seconds.</summary>
