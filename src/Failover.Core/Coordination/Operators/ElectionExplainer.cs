@@ -133,7 +133,7 @@ internal sealed class ElectionExplainer(
                 ? $" Then run 'failover approve {election.Name}{ApprovalChoice.CandidateOption([open])}'."
                 : "";
             yield return "The service keeps failing, so the next leader will probably fail as well. "
-                + $"Fix the error that the log of {election.Last?.Leader.Member} shows as event 1202.{then}";
+                + $"Fix the error that the log of {election.Last?.Leader.Member} shows as event 1202 or 1215.{then}";
         }
 
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
