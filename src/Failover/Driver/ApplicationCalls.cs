@@ -92,8 +92,15 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
     }
 
     /// <inheritdoc />
-    public void ReportFatalFailure(string election, long term, string reason) => Post(_ => _fatalFailures[election] =
-        new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0));
+    public void ReportFatalFailure(string election, long term, string reason) => Post(_ =>
+    {
+        // A term's first failure is kept, because it often causes the later ones.
+        if (!_fatalFailures.TryGetValue(election, out var first) || first.Term != term)
+        {
+            _fatalFailures[election] =
+                new(election, term, VacancyCause.ServiceFailed, PlainText.Shorten(reason, CommandLimits.Reason), QuarantineMs: 0);
+        }
+    });
 
     /// <inheritdoc />
     public void ReportStuckServices(IReadOnlyList<StuckRun> runs) => context.Inbox.Post(_ => Session.SetStuckServices(runs));
