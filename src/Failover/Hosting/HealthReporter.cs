@@ -76,7 +76,8 @@ internal sealed class HealthReporter(
             Interval = () => settings.HealthCheckInterval,
             StartsImmediately = true,
         };
-        return Task.WhenAll(checks.RunAsync(stoppingToken), BecomeEligibleIfNeededAsync(stoppingToken));
+        return Task.WhenAll(
+            checks.RunAsync(stoppingToken), BecomeEligibleIfNeededAsync(stoppingToken), BecomeEligibleIfPolicyWaitsAsync(stoppingToken));
     }
 
     /// <summary>Without this, a check that passes only after a leader's work would keep the election vacant forever.</summary>
@@ -92,6 +93,26 @@ internal sealed class HealthReporter(
             }
 
             await changed.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>A custom policy that waits for this member opens no request, so only the duration of the vacancy reveals it.</summary>
+    private async Task BecomeEligibleIfPolicyWaitsAsync(CancellationToken stoppingToken)
+    {
+        HashSet<(string Election, long Term)> earlier = [];
+        while (_reported == Reported.Starting && !stoppingToken.IsCancellationRequested)
+        {
+            var changed = feed.NextChange;
+            var vacancies = UnattendedElections.ListPlannedVacancies(feed.State, driverSettings.Session).ToList();
+            if (vacancies.Find(vacancy => earlier.Contains((vacancy.Name, vacancy.Term))) is { } election && TryEndStart())
+            {
+                _logger.EligibleBeforeHealthy(election.Name);
+                return;
+            }
+
+            earlier = [.. vacancies.Select(vacancy => (vacancy.Name, vacancy.Term))];
+            var next = earlier.Count > 0 ? Task.Delay(settings.PolicyTimeout, timeProvider, stoppingToken) : changed;
+            await next.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

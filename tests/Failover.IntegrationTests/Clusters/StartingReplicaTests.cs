@@ -170,6 +170,22 @@ public sealed class StartingReplicaTests : IDisposable
     }
 
     [Fact]
+    public async Task A_cold_replica_becomes_eligible_if_a_custom_policy_keeps_waiting_after_a_handover()
+    {
+        // The coordinator keeps its long timeout, so that a busy machine cannot open a request.
+        await using var cluster = CreateJoined(
+            AddWithPolicy<WaitsForTwoSuccessors>,
+            options => options.PolicyTimeout = options.Member == "c" ? TimeSpan.FromMilliseconds(100) : options.PolicyTimeout);
+        await StartLeaderAndStandbyAsync(cluster);
+        await JoinColdAsync(cluster, "c", Orders);
+
+        await cluster.StopAsync("a");
+
+        await cluster.WaitForLeaderAsync(Orders, afterTerm: 1);
+        await WaitForRankAsync(cluster, Orders, "c");
+    }
+
+    [Fact]
     public async Task A_cold_replica_becomes_eligible_when_a_custom_policy_opens_a_request_after_a_handover()
     {
         await using var cluster = CreateJoined(AddWithPolicy<RequiresApprovalOfSuccessors>);
