@@ -174,7 +174,7 @@ public sealed class LessonAccessibilityTests(Chromium chromium) : IAsyncLifetime
     public async Task Zooming_to_200_percent_doubles_the_base_font_size_and_cuts_nothing_off()
     {
         await OpenAsync("index.html");
-        foreach (var (width, height) in new[] { (1920, 1080), (1280, 800), (1024, 768), (960, 950) })
+        foreach (var (width, height) in new[] { (1920, 1200), (1920, 1080), (1280, 800), (1024, 768), (960, 950) })
         {
             var normal = await MeasureTextAsync(width, height);
 

@@ -22,7 +22,7 @@
   }
 
   // Only a narrow screen may scroll, and only vertically.
-  const isNarrow = innerWidth <= 800 || (innerWidth <= 1000 && innerHeight <= 540);
+  const isNarrow = innerWidth <= 800 || (innerWidth <= 1000 && innerHeight <= 600);
   const screen = { left: 0, right: innerWidth, top: isNarrow ? -Infinity : 0, bottom: isNarrow ? Infinity : innerHeight };
   const curves = [...document.querySelectorAll('.plot .area')].filter(isShown).map(curve => curve.getBoundingClientRect());
   lines.forEach((line, index) => {
