@@ -65,7 +65,7 @@ public sealed class LiveUpdateTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task The_timeline_has_a_red_mark_for_a_crash_but_not_for_a_handover()
+    public async Task The_timeline_has_a_red_mark_for_a_crash_or_a_missing_successor_but_not_for_a_handover()
     {
         chromium.Require();
         await using var fleet = new Fleet(applications: 3, elections: 1, billing: 0);
@@ -74,14 +74,17 @@ public sealed class LiveUpdateTests(Chromium chromium)
         await view.GoAsync(fleet.Address);
         var timeline = new OperatorPage(view).Row(Automatic).Locator(".sparkline");
 
-        var successor = await FailOverAsync(fleet, leader => fleet.Members.StopAsync(leader));
+        await FailOverAsync(fleet, leader => fleet.Members.StopAsync(leader));
         await Expect(timeline.Locator(".handover-mark")).ToHaveCountAsync(1);
         await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(0);
 
-        await fleet.CrashAsync(successor);
+        var last = await FailOverAsync(fleet, fleet.CrashAsync);
         await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(1);
         await Expect(timeline.Locator(".handover-mark")).ToHaveCountAsync(1);
         await view.ScreenshotAsync("handover-and-crash");
+
+        await fleet.Members.StopAsync(last);
+        await Expect(timeline.Locator(".gap-mark")).ToHaveCountAsync(2);
     }
 
     [Fact]

@@ -10,6 +10,7 @@ const MIN_WINDOW_MS = 10_000;
 const MAX_OUTAGES = 32;
 const CHARACTER_WIDTH = 7.2;
 const PLANNED_CAUSES = ['HandedOver', 'Goodbye'];
+const MAX_PLANNED_VACANCY_MS = 1000;
 
 /** The time window of the timelines, and the outages that this page has observed. The log cannot record an outage while it lasts. */
 export class Times {
@@ -74,7 +75,9 @@ function spansOf({ history, leader, since, cause }) {
   return leader ? spans : [...spans, vacancy(Date.parse(since), Infinity, cause)];
 }
 
-const vacancy = (from, to, cause) => ({ from, to, why: causeOf(cause), isPlanned: PLANNED_CAUSES.includes(cause) });
+// A handover that leaves the election waiting for a successor interrupts the work, as a failure does.
+const vacancy = (from, to, cause) =>
+  ({ from, to, why: causeOf(cause), isPlanned: PLANNED_CAUSES.includes(cause) && to - from <= MAX_PLANNED_VACANCY_MS });
 
 // The majority was lost at some time between the last contact and the first report, so that interval is unknown.
 const withOutage = (spans, outage) => spans.flatMap(span => {
