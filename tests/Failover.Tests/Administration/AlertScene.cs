@@ -9,7 +9,7 @@ namespace Failover.Tests.Administration;
 /// <summary>Member n1's <see cref="AlertWatch"/>, with a delay of 30 s, and the elections that it evaluates once a second.</summary>
 internal sealed class AlertScene
 {
-    private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(30));
+    private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(30)) { MaxStopTime = TimeSpan.FromSeconds(300) };
     private int _second = -1;
 
     public ClusterState State { get; set; } = ClusterState.Initial with { Index = 7 };
@@ -17,6 +17,8 @@ internal sealed class AlertScene
     public string? Coordinator { get; set; } = "n1";
 
     public bool HasSession { get; set; } = true;
+
+    public bool IsStopping { get; set; }
 
     public string? Abandonment { get; set; }
 
@@ -44,7 +46,7 @@ internal sealed class AlertScene
                 AuditCount = 0,
                 AuditHead = "",
             };
-            sent.AddRange(_watch.Evaluate(status, state, TimeSpan.FromSeconds(++_second), Abandonment));
+            sent.AddRange(_watch.Evaluate(status, state, TimeSpan.FromSeconds(++_second), Abandonment, IsStopping));
         }
 
         return sent;

@@ -207,6 +207,26 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
+    public void A_member_that_has_ended_its_own_session_reports_an_outage_only_if_its_shutdown_hangs()
+    {
+        _scene.IsStopping = true;
+        _scene.HasSession = false;
+
+        Assert.Empty(_scene.Until(299));
+        Assert.Equal(Alert.NoMajority, Assert.Single(_scene.Until(300)).Event);
+    }
+
+    [Fact]
+    public void A_shutdown_does_not_delay_the_report_of_an_earlier_outage()
+    {
+        _scene.HasSession = false;
+        Assert.Empty(_scene.Until(10));
+        _scene.IsStopping = true;
+
+        Assert.Equal(Alert.NoMajority, Assert.Single(_scene.Until(30)).Event);
+    }
+
+    [Fact]
     public void A_majority_that_returns_just_before_the_alert_is_not_reported()
     {
         _scene.HasSession = false;

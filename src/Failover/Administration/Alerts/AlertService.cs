@@ -1,4 +1,6 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
 using Failover.Leases;
 using Failover.Membership;
 using Failover.Operations;
@@ -13,6 +15,8 @@ namespace Failover.Administration;
 internal sealed class AlertService(
     IFailoverOperations operations,
     ClusterFeed feed,
+    ClusterSettings settings,
+    DriverContext driver,
     AlertReceivers receivers,
     AuditSpace auditSpace,
     IOptions<FailoverOptions> options,
@@ -32,7 +36,7 @@ internal sealed class AlertService(
 
         AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
         var alerts = options.Value.Alerts;
-        var watch = new AlertWatch(alerts.NobodyLeadsFor);
+        var watch = new AlertWatch(alerts.NobodyLeadsFor) { MaxStopTime = settings.MaxStopTime };
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);
@@ -49,7 +53,7 @@ internal sealed class AlertService(
         {
             // The status is read first, so that the state is not older than the session that the status reports.
             var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
-            foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment)
+            foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment, driver.IsStopping)
                 .Concat(services.Evaluate(status, state, now, feed.Clock.Now))
                 .Concat(stuckServices.Evaluate(status, now))
                 .Concat(voters.Evaluate(status, state, now))

@@ -20,10 +20,14 @@ internal sealed class AlertWatch(TimeSpan delay)
     private MajorityLoss? _loss;
     private string? _reportedAbandonment;
 
+    /// <inheritdoc cref="ClusterSettings.MaxStopTime"/>
+    public TimeSpan MaxStopTime { get; init; }
+
     /// <summary>
     /// Returns the alerts to send at this monotonic time. For the abandonment, see <see cref="ClusterFeed.Abandonment"/>.
     /// </summary>
-    public IReadOnlyList<Alert> Evaluate(ClusterStatus status, ClusterState state, TimeSpan now, string? abandonment = null)
+    public IReadOnlyList<Alert> Evaluate(
+        ClusterStatus status, ClusterState state, TimeSpan now, string? abandonment = null, bool isStopping = false)
     {
         if (abandonment is not null)
         {
@@ -34,7 +38,7 @@ internal sealed class AlertWatch(TimeSpan delay)
         if (!status.HasSession)
         {
             _vacancies.ForgetCoordinator();
-            return ReportLoss(status, now);
+            return ReportLoss(status, now, isStopping);
         }
 
         return [.. ResolveLoss(status), .. _vacancies.Evaluate(status, state, now)];
@@ -55,10 +59,13 @@ internal sealed class AlertWatch(TimeSpan delay)
         return [new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)];
     }
 
-    private Alert[] ReportLoss(ClusterStatus status, TimeSpan now)
+    private Alert[] ReportLoss(ClusterStatus status, TimeSpan now, bool isStopping)
     {
+        // A stopping member ends its own session before the other hosted services stop. That is a problem only if the shutdown hangs.
+        var dueAt = now + (isStopping && MaxStopTime > delay ? MaxStopTime : delay);
+
         // The log cannot advance until a majority is back, so its index identifies the outage.
-        _loss ??= new MajorityLoss($"{status.ClusterId}/no-majority-after-{status.Index}", now + delay, IsSent: false);
+        _loss ??= new MajorityLoss($"{status.ClusterId}/no-majority-after-{status.Index}", dueAt, IsSent: false);
         if (_loss.IsSent || now < _loss.DueAt)
         {
             return [];
