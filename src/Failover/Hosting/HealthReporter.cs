@@ -37,10 +37,16 @@ internal sealed class HealthReporter(
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.HealthReporter);
 
-    /// <summary>Keeps <see cref="_reported"/> in step with the driver, because the checks and the wait for a vacancy both report.</summary>
+    /// <summary>
+    /// Keeps <see cref="_reported"/> in step with the driver and guards the policy wait, because the checks and the wait for a vacancy run
+    /// concurrently.
+    /// </summary>
     private readonly Lock _gate = new();
 
+    private readonly PolicyWait _policyWait = new(timeProvider);
+
     private volatile Reported _reported;
+    private TimeSpan? _completedPolicyWait;
     private long? _unhealthySince;
     private bool _hasPassed;
     private Task<string?>? _check;
@@ -76,8 +82,7 @@ internal sealed class HealthReporter(
             Interval = () => settings.HealthCheckInterval,
             StartsImmediately = true,
         };
-        return Task.WhenAll(
-            checks.RunAsync(stoppingToken), BecomeEligibleIfNeededAsync(stoppingToken), BecomeEligibleIfPolicyWaitsAsync(stoppingToken));
+        return Task.WhenAll(checks.RunAsync(stoppingToken), BecomeEligibleIfNeededAsync(stoppingToken));
     }
 
     /// <summary>Without this, a check that passes only after a leader's work would keep the election vacant forever.</summary>
@@ -86,33 +91,41 @@ internal sealed class HealthReporter(
         while (_reported == Reported.Starting && !stoppingToken.IsCancellationRequested)
         {
             var changed = feed.NextChange;
-            if (UnattendedElections.Find(feed.State, driverSettings.Session) is { } election && TryEndStart())
+            if (FindElectionInNeed() is { } election && TryEndStart())
             {
-                _logger.EligibleBeforeHealthy(election.Name);
+                _logger.EligibleBeforeHealthy(election);
                 return;
             }
 
-            await changed.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await changed.WaitAsync(GetRemainingPolicyWait(), timeProvider, stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    /// <summary>A custom policy that waits for this member opens no request, so only the duration of the vacancy reveals it.</summary>
-    private async Task BecomeEligibleIfPolicyWaitsAsync(CancellationToken stoppingToken)
+    private string? FindElectionInNeed()
     {
-        HashSet<(string Election, long Term)> earlier = [];
-        while (_reported == Reported.Starting && !stoppingToken.IsCancellationRequested)
+        var state = feed.State;
+        lock (_gate)
         {
-            var changed = feed.NextChange;
-            var vacancies = UnattendedElections.ListPlannedVacancies(feed.State, driverSettings.Session).ToList();
-            if (vacancies.Find(vacancy => earlier.Contains((vacancy.Name, vacancy.Term))) is { } election && TryEndStart())
+            _policyWait.Observe(UnattendedElections.ListPlannedVacancies(state, driverSettings.Session));
+            return _policyWait.Elapsed >= settings.PolicyTimeout
+                ? _policyWait.Election
+                : UnattendedElections.Find(state, driverSettings.Session)?.Name;
+        }
+    }
+
+    private TimeSpan GetRemainingPolicyWait()
+    {
+        lock (_gate)
+        {
+            if (_policyWait.Election is null)
             {
-                _logger.EligibleBeforeHealthy(election.Name);
-                return;
+                return Timeout.InfiniteTimeSpan;
             }
 
-            earlier = [.. vacancies.Select(vacancy => (vacancy.Name, vacancy.Term))];
-            var next = earlier.Count > 0 ? Task.Delay(settings.PolicyTimeout, timeProvider, stoppingToken) : changed;
-            await next.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // Timers count whole milliseconds, and one that rounded down to zero would make the loop spin.
+            var remaining = settings.PolicyTimeout - _policyWait.Elapsed;
+            return TimeSpan.FromMilliseconds(Math.Max(0, Math.Ceiling(remaining.TotalMilliseconds)));
         }
     }
 
@@ -125,6 +138,7 @@ internal sealed class HealthReporter(
                 return false;
             }
 
+            _completedPolicyWait = _policyWait.Elapsed;
             Report(Reported.Healthy, reason: null);
             return true;
         }
@@ -217,10 +231,24 @@ internal sealed class HealthReporter(
         }
 
         var elapsed = timeProvider.GetElapsedTime(_unhealthySince.Value);
-        if (_reported != Reported.Unhealthy && elapsed >= settings.UnhealthyGracePeriod)
+        if (_reported != Reported.Unhealthy && elapsed >= GetGracePeriod())
         {
             _logger.StayedUnhealthy(elapsed.TotalSeconds, LogText.Of(problem));
             Report(Reported.Unhealthy, problem);
+        }
+    }
+
+    /// <summary>The policy wait extends the first grace period, because a check that needs a leader's work cannot pass meanwhile.</summary>
+    private TimeSpan GetGracePeriod()
+    {
+        if (_hasPassed)
+        {
+            return settings.UnhealthyGracePeriod;
+        }
+
+        lock (_gate)
+        {
+            return settings.UnhealthyGracePeriod + (_completedPolicyWait ?? _policyWait.Elapsed);
         }
     }
 }

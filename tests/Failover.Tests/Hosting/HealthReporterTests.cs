@@ -1,6 +1,9 @@
 using Failover.Driver;
+using Failover.Elections;
 using Failover.Hosting;
 using Failover.Leases;
+using Failover.Membership;
+using Failover.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -61,6 +64,77 @@ public sealed class HealthReporterTests : IAsyncDisposable
         _check = _ => Task.FromResult(HealthCheckResult.Unhealthy("queue is full"));
         _time.Advance(Interval);
         await logs.WaitForAsync(1300, "queue is full");
+    }
+
+    [Fact]
+    public async Task A_new_process_waits_one_policy_timeout_for_a_vacancy_that_opens_during_another()
+    {
+        using var logs = new LogRecorder();
+        await StartColdAsync(logs);
+        await ShowHandoversAsync(["orders"], expectedWaitSeconds: 5);
+        await TickAsync();
+        await ShowHandoversAsync(["orders", "billing"], expectedWaitSeconds: 3);
+        await TickAsync();
+        await ShowHandoversAsync(["billing"], expectedWaitSeconds: 3);
+        await TickAsync();
+        Assert.False(_driver.HasCalls);
+
+        _time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal("healthy", await _driver.NextAsync());
+        await logs.WaitForAsync(1306, "billing");
+    }
+
+    [Theory]
+    [InlineData(8, 6)]
+    [InlineData(0, 30)]
+    public async Task The_wait_for_a_policy_extends_the_first_grace_period(int handoverAtSeconds, int policyTimeoutSeconds)
+    {
+        using var logs = new LogRecorder();
+        await StartColdAsync(logs, policyTimeoutSeconds);
+        await TickForAsync(handoverAtSeconds);
+        await ShowHandoversAsync(["orders"], policyTimeoutSeconds);
+
+        await TickForAsync(policyTimeoutSeconds);
+
+        Assert.Equal("healthy", await _driver.NextAsync());
+        await TickForAsync(10 - handoverAtSeconds);
+        Assert.Equal("unhealthy: ready: cold", await _driver.NextAsync());
+        await logs.WaitForAsync(1301, $"for {10 + policyTimeoutSeconds}.0 s");
+    }
+
+    [Fact]
+    public async Task The_wait_for_a_policy_does_not_extend_a_later_grace_period()
+    {
+        using var logs = new LogRecorder();
+        await StartColdAsync(logs);
+        await ShowHandoversAsync(["orders"], expectedWaitSeconds: 5);
+        await TickForAsync(6);
+        Assert.Equal("healthy", await _driver.NextAsync());
+        _check = _ => Task.FromResult(HealthCheckResult.Healthy());
+        await TickAsync();
+        await logs.WaitForAsync(1302);
+
+        _check = _ => Task.FromResult(HealthCheckResult.Unhealthy("queue is full"));
+        await TickForAsync(12);
+
+        Assert.Equal("unhealthy: ready: queue is full", await _driver.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_new_process_stays_ineligible_if_the_policy_promotes_another_member()
+    {
+        using var logs = new LogRecorder();
+        await StartColdAsync(logs);
+        await TickForAsync(8);
+        await ShowHandoversAsync(["orders"], expectedWaitSeconds: 5);
+        await TickForAsync(4);
+        Assert.False(_driver.HasCalls);
+
+        ShowHandovers([]);
+
+        Assert.StartsWith("unhealthy", await NextWhileTimePassesAsync(), StringComparison.Ordinal);
+        Assert.Empty(logs.Of(1306));
     }
 
     [Fact]
@@ -250,6 +324,56 @@ public sealed class HealthReporterTests : IAsyncDisposable
         {
             Assert.Equal("healthy", await _driver.NextAsync());
             await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+        }
+    }
+
+    private async Task StartColdAsync(LogRecorder logs, int policyTimeoutSeconds = 5)
+    {
+        _check = _ => Task.FromResult(HealthCheckResult.Unhealthy("cold"));
+        await StartAsync(
+            builder => builder.UseHealthChecks().Services
+                .AddSingleton<ILoggerProvider>(logs)
+                .Configure<FailoverOptions>(options => options.PolicyTimeout = TimeSpan.FromSeconds(policyTimeoutSeconds)),
+            firstCheckPasses: false);
+        await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+        await logs.WaitForAsync(1305);
+    }
+
+    /// <summary>Returns once the reporter has seen the handovers, which its timer shows.</summary>
+    private async Task ShowHandoversAsync(string[] elections, int expectedWaitSeconds)
+    {
+        ShowHandovers(elections);
+        await _time.WaitForTimerAsync(TimeSpan.FromSeconds(expectedWaitSeconds));
+    }
+
+    /// <summary>Publishes a state in which these elections are vacant under a custom policy, although a standby is eligible.</summary>
+    private void ShowHandovers(string[] elections)
+    {
+        var self = _provider!.GetRequiredService<DriverSettings>().Session;
+        SessionState[] sessions =
+        [
+            new() { Id = new SessionId(self.Member, 1), Process = self.Process, Unfit = "cold" },
+            new() { Id = new SessionId("standby", 1), Process = Guid.Empty },
+        ];
+        var state = ClusterState.Initial;
+        var vacancy = new ElectionState { Name = "", Policy = new("custom"), Term = 1, Cause = VacancyCause.HandedOver };
+        foreach (var session in sessions)
+        {
+            var member = session.Id.Member;
+            state = state with { Members = state.Members.Add(member, new MemberState { Name = member, Session = session }) };
+            vacancy = vacancy with { Candidates = vacancy.Candidates.Add(member, new Candidate(member, Priority: 0, session.Process)) };
+        }
+
+        var feed = _provider!.GetRequiredService<ClusterFeed>();
+        feed.State = state with { Elections = ElectionTable.Of(elections.Select(name => vacancy with { Name = name })) };
+        feed.Signal();
+    }
+
+    private async Task TickForAsync(int seconds)
+    {
+        for (var passed = TimeSpan.Zero; passed < TimeSpan.FromSeconds(seconds); passed += Interval)
+        {
+            await TickAsync();
         }
     }
 
