@@ -16,6 +16,9 @@ public static class LeaderRoutingExtensions
     /// A request is retried only if it was certainly not processed: no connection was established, or the response is 421. If the leader
     /// is lost before it responds, the request fails with an <see cref="HttpRequestException"/> and may or may not have been processed.
     /// The handler runs after all other delegating handlers, so that each retry of a resilience handler is routed again.
+    /// Those handlers do not see the leader's address, and their timeouts include the wait for a leader.
+    /// A body can be sent again if it is a string, an array or a seekable stream, or if it has at most 4 MiB. Otherwise the request is not
+    /// retried, and the caller receives the 421 response.
     /// </remarks>
     /// <param name="builder">The builder returned by <c>AddHttpClient</c> or <c>AddGrpcClient</c>.</param>
     /// <param name="election">The election's name. This host must be a member of the cluster, but need not be a candidate.</param>

@@ -6,6 +6,8 @@ namespace Failover;
 /// <remarks>
 /// While this member has a session, a call completes when the cluster has recorded the change. Without one, such as before the host has
 /// started, it does not wait, and the change is sent later. A host that is stopping leaves nothing, so its elections remain.
+/// The member remembers its joins and leaves when it loses its session, and repeats its joins if the cluster is reinitialized.
+/// A new process must join again.
 /// </remarks>
 public interface IElectionGroups
 {
@@ -26,7 +28,10 @@ public interface IElectionGroups
     /// <param name="group">The name of the group.</param>
     /// <param name="key">The key.</param>
     /// <param name="cancellationToken">Cancels the wait, but does not undo the leave.</param>
-    /// <remarks>A leader service that leaves its own election does not wait for itself to stop.</remarks>
+    /// <remarks>
+    /// The call waits for the leader services even beyond <c>StopTimeout</c>, and the election's policy then decides on the successor.
+    /// A leader service that leaves its own election does not wait for itself to stop.
+    /// </remarks>
     /// <exception cref="ArgumentException">The group is unknown, or the key is invalid.</exception>
     Task LeaveAsync(string group, string key, CancellationToken cancellationToken = default);
 
@@ -37,6 +42,7 @@ public interface IElectionGroups
     /// <remarks>
     /// The call waits at most the group's <c>StopTimeout</c> for leader services to stop, and only for the keys that it changes. A key
     /// whose service is still running has no successor until that service ends. To follow a list periodically, prefer <c>UseKeys</c>.
+    /// A voter also leaves the unlisted keys that its earlier process had joined.
     /// </remarks>
     /// <exception cref="ArgumentException">The group is unknown, or a key is invalid. Nothing has changed.</exception>
     /// <exception cref="FailoverException">

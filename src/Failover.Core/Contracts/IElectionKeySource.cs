@@ -11,6 +11,8 @@ public interface IElectionKeySource
     /// <returns>The keys; see <see cref="ElectionKey"/>. Duplicates are ignored, and invalid keys are skipped and logged.</returns>
     /// <remarks>
     /// If the list is unavailable, throw an exception: the member then keeps its keys and retries. An empty result leaves every election.
+    /// The retries back off from 1 s to 30 s. The status shows only the exception's type, and the member's log has its message. A result
+    /// with more keys than the cluster's limit of elections also counts as a failed read.
     /// </remarks>
     Task<IReadOnlyCollection<string>> GetKeysAsync(CancellationToken cancellationToken);
 }

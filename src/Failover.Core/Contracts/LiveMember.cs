@@ -10,6 +10,7 @@ public sealed record LiveMember(string Name, long Incarnation, string? Address, 
     /// <summary>Whether the member is a voter.</summary>
     public bool IsVoter { get; init; }
 
-    /// <summary>Whether the member is healthy and not drained, so that it should be given work.</summary>
+    /// <summary>Whether the member is healthy and not drained.</summary>
+    /// <remarks>It does not mean that the member runs your application: <c>failover serve</c> is also listed as available.</remarks>
     public bool IsAvailable { get; init; } = true;
 }

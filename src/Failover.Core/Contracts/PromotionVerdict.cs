@@ -25,6 +25,9 @@ public sealed record PromotionVerdict
     public static PromotionVerdict RequireApproval(string reason) => new(PromotionVerdictKind.RequireApproval, null, reason);
 
     /// <summary>Leaves the election without a leader until the policy's input changes.</summary>
+    /// <remarks>
+    /// If the policy waits until a starting replica is eligible, a handover can leave the election vacant for <c>PolicyTimeout</c>.
+    /// </remarks>
     /// <param name="reason">The reason for waiting, which <c>failover explain</c> shows.</param>
     public static PromotionVerdict Wait(string reason) => new(PromotionVerdictKind.Wait, null, reason);
 }

@@ -15,5 +15,9 @@ public enum ServiceFailureAction
     /// <see cref="Environment.ExitCode"/>. If the shutdown has not begun within <c>HostOptions.ShutdownTimeout</c> plus 5 s, the member
     /// resigns as with <see cref="ResignAndQuarantine"/>.
     /// </summary>
+    /// <remarks>
+    /// Under a built-in policy, the term ends as a service failure, so repeated failures are reported. The member is normally quarantined
+    /// only if its policy can require approval and has <c>AutomaticHandover</c>.
+    /// </remarks>
     StopHost,
 }

@@ -9,7 +9,10 @@ namespace Failover.Fencing;
 /// Makes a database reject writes from a former leader. The database stores the highest term of each election in a table: <c>CREATE TABLE
 /// fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL)</c>.
 /// </summary>
-/// <remarks>Supports databases whose parameter names begin with <c>@</c>, such as PostgreSQL, SQL Server, MySQL and SQLite.</remarks>
+/// <remarks>
+/// Supports databases whose parameter names begin with <c>@</c>, such as PostgreSQL, SQL Server, MySQL and SQLite. Pass the driver's
+/// own transaction. A wrapper, such as a profiler's, hides MySQL from the fence, which can then admit a stale term after an earlier read.
+/// </remarks>
 [SuppressMessage("ApiDesign", "RS0026", Justification = "No argument fits both overloads.")]
 public static class SqlFence
 {

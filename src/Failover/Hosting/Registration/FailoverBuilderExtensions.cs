@@ -28,6 +28,11 @@ public static class FailoverBuilderExtensions
     /// As in a host, a service lives until it is stopped, even if its <c>ExecuteAsync</c> returns. Its stop methods or its disposal must
     /// end its work, because anything that they leave running overlaps the next term.
     /// </para>
+    /// <para>
+    /// A failure is logged at once, and its action follows when the service has stopped. If the <c>StopAsync</c> of a
+    /// <see cref="BackgroundService"/> throws, omits the base call or limits its duration, the member disposes of the service and waits for
+    /// <c>ExecuteAsync</c>. After <c>StopTimeout</c>, or shortly before a shutdown's time limit, it logs event 1214 and hands over anyway.
+    /// </para>
     /// </remarks>
     /// <typeparam name="TService">The type of the hosted service.</typeparam>
     /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>

@@ -73,6 +73,9 @@ public interface IFailoverBuilder
     /// <see cref="FailoverOptions.UnhealthyGracePeriod"/>. Degraded counts as healthy. A new process is ineligible until its checks pass,
     /// unless one of its elections is new, is vacant after a graceful shutdown or a handover, or is vacant with no eligible candidate.
     /// </summary>
+    /// <remarks>
+    /// A check that outlasts the grace period counts as unhealthy. It is cancelled 30 s later, and runs again once it has returned.
+    /// </remarks>
     /// <param name="tags">
     /// Only checks with one of these tags are evaluated. If no tags are given, all checks are. Repeated calls add tags. Checks tagged
     /// <c>failover</c>, which report on the member itself, are always excluded.
