@@ -33,6 +33,7 @@ public sealed class FailoverHttpOptions
     /// The maximum number of open event streams per caller. Further requests receive 429. Default: 10,000, so that only
     /// <see cref="MaxEventStreams"/> applies. Range: 1 to 10,000.
     /// </summary>
+    /// <remarks>The default is high because a gateway may serve many users under one name.</remarks>
     public int MaxEventStreamsPerCaller { get; set; } = FailoverHttpOptionsRules.MaxStreams;
 
     /// <summary>

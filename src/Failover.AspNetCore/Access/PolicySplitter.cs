@@ -9,6 +9,10 @@ namespace Failover.AspNetCore.Access;
 /// Separates per-election requirements, which have a handler for <see cref="ElectionResource"/>, from the rest of a policy. The rest is
 /// evaluated against the request as usual.
 /// </summary>
+/// <remarks>
+/// Evaluating whole policies per election would break requirements that expect an <c>HttpContext</c>. Additional named policies are not
+/// used either, because an application's dynamic policy provider could match their names.
+/// </remarks>
 internal sealed class PolicySplitter
 {
     private Type[]? _perElectionTypes;

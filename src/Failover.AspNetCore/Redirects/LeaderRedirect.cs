@@ -50,6 +50,8 @@ internal static class LeaderRedirect
         var sentForTerm = TakeTerm(context.Request);
         if (view.IsLeader)
         {
+            // This includes a leader that is stopping. It has no successor until its services have ended, so a rejected request would wait
+            // for the slowest of them.
             return next(context);
         }
 

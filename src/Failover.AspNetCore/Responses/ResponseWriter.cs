@@ -17,6 +17,7 @@ internal static class ResponseWriter
     /// <summary>Sets the headers common to all responses.</summary>
     public static void SetHeaders(HttpResponse response)
     {
+        // A load balancer must never act on an old response.
         response.Headers.CacheControl = "no-store";
         response.Headers.XContentTypeOptions = "nosniff";
         response.Headers.ContentSecurityPolicy = DocumentPolicy;

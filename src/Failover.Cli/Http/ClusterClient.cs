@@ -7,6 +7,7 @@ namespace Failover.Cli.Http;
 /// Sends requests to any available member. If one is unreachable or returns 429, 500, 502, 503 or 504, the next is tried, round-robin until
 /// the timeout. A command goes to one member at a time with the same idempotency key, so it takes effect at most once.
 /// </summary>
+/// <remarks>Only reads are hedged, because one member's rejection of a command could arrive before another's success.</remarks>
 internal sealed class ClusterClient : IDisposable
 {
     /// <summary>After this long without data, the member may be hung, so an event stream reconnects to the next one.</summary>

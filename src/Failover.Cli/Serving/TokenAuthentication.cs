@@ -8,6 +8,10 @@ using Microsoft.Net.Http.Headers;
 namespace Failover.Cli.Serving;
 
 /// <summary>Authenticates users by a bearer token or, in browsers, by the cookie from <see cref="SignInPage"/>.</summary>
+/// <remarks>
+/// The tokens are part of the configuration, so that no identity provider has to be available during an outage. Client certificates would
+/// achieve that as well, but are awkward in browsers.
+/// </remarks>
 internal sealed class TokenAuthentication(TokenRegistry users) : IAuthenticationHandler
 {
     public const string Cookie = "failover-token";

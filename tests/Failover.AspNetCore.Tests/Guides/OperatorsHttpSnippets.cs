@@ -2,10 +2,9 @@ using Microsoft.AspNetCore.Authorization;
 
 namespace Failover.AspNetCore.Tests.Guides;
 
-/// <summary>The handlers of <c>docs/operations/authentication.md</c>, between the marks. A test compares them with the page.</summary>
+/// <summary>Authorization handlers. A test compares the one between the marks with <c>docs/operations/authentication.md</c>.</summary>
 internal static class OperatorsHttpSnippets
 {
-    // begin-snippet: owntenant
     internal sealed class OwnTenant : AuthorizationHandler<OwnTenant, ElectionResource>, IAuthorizationRequirement
     {
         protected override Task HandleRequirementAsync(
@@ -20,7 +19,6 @@ internal static class OperatorsHttpSnippets
             return Task.CompletedTask;
         }
     }
-    // end-snippet
 
     // begin-snippet: ownteam
     internal sealed class OwnTeam : AuthorizationHandler<OwnTeam, ElectionResource>, IAuthorizationRequirement
