@@ -112,34 +112,35 @@ public sealed partial class AlertTests
         }
     }
 
-    /// <summary>The scripts of the guide, with a curl that only says what it was to send.</summary>
+    /// <summary>The script runs with a curl that only prints its arguments.</summary>
     [Theory]
-    [InlineData("pagerduty", null, "\"event_action\":\"trigger\",\"dedup_key\":\"shop/request-7-1\"")]
-    [InlineData("pagerduty", "shop/request-7-1", "\"event_action\":\"resolve\",\"dedup_key\":\"shop/request-7-1\"")]
-    [InlineData("opsgenie", null, "\"alias\": \"shop.request-7-1\"")]
-    [InlineData("opsgenie", "shop/request-7-1", "/shop.request-7-1/close?identifierType=alias")]
-    public async Task The_scripts_of_the_guide_open_and_close(string pager, string? ends, string sent)
+    [InlineData(null, "\"event_action\":\"trigger\",\"dedup_key\":\"shop/request-7-1\"")]
+    [InlineData("shop/request-7-1", "\"event_action\":\"resolve\",\"dedup_key\":\"shop/request-7-1\"")]
+    public async Task The_PagerDuty_script_of_the_guide_opens_and_closes_an_incident(string? ends, string sent)
     {
         Requires.Unix("a POSIX shell");
         Assert.SkipUnless(File.Exists("/usr/bin/jq"), "jq is not installed.");
         using var folder = new TempDirectory();
         var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/operations/monitoring.md"), Cancelled);
-        var script = Script().Matches(guide).Select(match => match.Value).Single(text => text.Contains($"page-{pager}", StringComparison.Ordinal));
+        var script = Script().Matches(guide).Single().Value;
+        var tooLongForSummary = new string('x', 1025);
         var program = await WriteProgramAsync(folder, "page", script);
         foreach (var exitCode in new[] { 0, 22 })
         {
             await WriteProgramAsync(folder, "curl", $"#!/bin/sh\nprintf '%s\\n' \"$@\"\nexit {exitCode}\n");
             using var process = Process.Start(new ProcessStartInfo(program, ["text"])
             {
-                Environment = { ["PATH"] = $"{folder.FullName}:/usr/bin:/bin", ["PAGER_KEY"] = "k", ["OPSGENIE_KEY"] = "k" },
+                Environment = { ["PATH"] = $"{folder.FullName}:/usr/bin:/bin", ["PAGER_KEY"] = "k" },
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
             })!;
             await process.StandardInput.WriteAsync(
-                $$"""{ "id": "{{(ends is null ? "shop/request-7-1" : "over")}}", "member": "n2", "text": "Nobody leads"{{(ends is null ? "" : $", \"ends\": [\"{ends}\"]")}} }""");
+                $$"""{ "id": "{{(ends is null ? "shop/request-7-1" : "over")}}", "member": "n2", "text": "{{tooLongForSummary}}"{{(ends is null ? "" : $", \"ends\": [\"{ends}\"]")}} }""");
             process.StandardInput.Close();
 
-            Assert.Contains(sent, await process.StandardOutput.ReadToEndAsync(Cancelled), StringComparison.Ordinal);
+            var arguments = await process.StandardOutput.ReadToEndAsync(Cancelled);
+            Assert.Contains(sent, arguments, StringComparison.Ordinal);
+            Assert.DoesNotContain(tooLongForSummary, arguments, StringComparison.Ordinal);
             await process.WaitForExitAsync(Cancelled);
             Assert.Equal(exitCode == 0, process.ExitCode == 0);
         }
