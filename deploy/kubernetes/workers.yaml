@@ -7,7 +7,7 @@ metadata:
   name: shop-workers
   labels: { app: shop-worker }
 spec:
-  selector: { app: shop-worker } # The comment on the Service "shop" in shop.yaml applies here as well.
+  selector: { app: shop-worker }
   ports:
     - { name: http, port: 80, targetPort: http }
 ---
@@ -63,7 +63,9 @@ spec:
           livenessProbe:
             httpGet: { path: /health/live, port: http }
             timeoutSeconds: 5
-          readinessProbe: # Fails on every pod while the voters have no majority.
+          # Fails on every pod while the voters have no majority. If the application can serve requests without a leader, exclude
+          # Failover's checks from this endpoint, except failover-key-sources. See docs/deploy/kubernetes.md#probes.
+          readinessProbe:
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2

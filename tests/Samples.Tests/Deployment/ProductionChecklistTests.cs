@@ -110,8 +110,8 @@ public sealed class ProductionChecklistTests
 
     private async Task<Dictionary<string, ShellSession>> StartReplicasAsync(ChecklistMachines machines)
     {
-        _replicaCommands = WithLocalWebhook(_checklist.Take("each replica", "/opt/shop/Outbox.dll"))
-            .Replace("/opt/shop/Outbox.dll", $"'{RunningSample.PathOf("Outbox")}'", StringComparison.Ordinal);
+        _replicaCommands = WithLocalWebhook(_checklist.Take("each replica", "/opt/shop/Outbox"))
+            .Replace("/opt/shop/Outbox", $"dotnet '{RunningSample.PathOf("Outbox")}'", StringComparison.Ordinal);
         Dictionary<string, ShellSession> started = [];
         foreach (var replica in Replicas)
         {
