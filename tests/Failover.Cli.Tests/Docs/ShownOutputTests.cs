@@ -106,7 +106,7 @@ public sealed partial class ShownOutputTests
         Assert.Equal(shown.ToJsonString(), printed.ToJsonString());
     }
 
-    /// <summary>A status that the processes of the guide's example returned.</summary>
+    /// <summary>A status recorded from one voter and three replicas, as in the guide's output.</summary>
     private static ClusterStatus Recorded(string file) =>
         JsonSerializer.Deserialize(Read($"tests/Failover.Cli.Tests/Docs/Recorded/{file}"), FailoverJson.Default.ClusterStatus)!;
 
