@@ -100,6 +100,7 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: "{{ $value | humanize }} unplanned promotions in 10 minutes." }
       # Requires failures that continue instead of counting them, because one brief fault can fail every key of a group.
+      # It also fires under Restart. Under StopHost, the process usually exits before the next scrape.
       - alert: ServiceKeepsFailing
         expr: sum by (cluster, namespace, failover_cluster, failover_election) (increase(failover_service_failures_total[5m])) > 0
         for: 10m
