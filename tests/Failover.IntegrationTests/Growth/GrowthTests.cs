@@ -7,6 +7,7 @@ using Failover.Storage;
 namespace Failover.IntegrationTests.Growth;
 
 /// <summary>A cluster's use of resources does not depend on its age. Runs alone, because it measures the whole process.</summary>
+/// <remarks>The heap varies too much to reveal a few bytes per name. <c>DepartedReplicaTests</c> covers that case.</remarks>
 [Collection<RunsAlone>]
 public sealed class GrowthTests(ITestOutputHelper output) : IDisposable
 {

@@ -1,6 +1,10 @@
 namespace Failover.IntegrationTests.HostFaults;
 
 /// <summary>The application's code throws and blocks wherever Failover calls it (docs/design/verification.md).</summary>
+/// <remarks>
+/// All members have the fault at once, unless it stalls them. No service may start before the previous term's token is cancelled, and every
+/// member must be a candidate again after the fault.
+/// </remarks>
 [Collection<RunsAlone>]
 public sealed class HostFaultTests
 {

@@ -5,6 +5,10 @@ using Failover.Testing;
 namespace Failover.IntegrationTests.HostFaults;
 
 /// <summary>A leadership ends while a real process can start no thread, or open no handle (docs/design/verification.md).</summary>
+/// <remarks>
+/// Most cases fill the thread pool in advance, because an abort of the runtime would otherwise satisfy the test without exercising
+/// Failover.
+/// </remarks>
 [Collection<MemberProcesses>]
 public sealed class ShortageTests : IAsyncDisposable
 {

@@ -3,6 +3,11 @@ using Failover.IntegrationTests.Randomized;
 namespace Failover.IntegrationTests.Promises;
 
 /// <summary>Checks notifications, approvals, keys and monitoring on whole members; see docs/design/verification.md.</summary>
+/// <remarks>
+/// A scenario is a series of episodes. Some inject random faults, and the others bring about a situation that chance rarely does. After
+/// each episode the faults end, the checks run, and operators restore every election. The test holds a state until the expected outcome
+/// arrives, so a busy machine only makes it slower. A run fails if it never reached one of the coverage marks in <c>Situation</c>.
+/// </remarks>
 [Collection<RunsAlone>]
 public sealed class PromiseTests(ITestOutputHelper output)
 {

@@ -3,6 +3,11 @@ using Failover.IntegrationTests.Randomized;
 namespace Failover.IntegrationTests.RandomCalls;
 
 /// <summary>Generates the calls of applications and operators on whole members; see docs/design/verification.md.</summary>
+/// <remarks>
+/// Each seed selects a subset of the features, because one action can hide the faults of another. A quiet phase follows each phase of
+/// random actions, and must end with the services running for every election that has a healthy candidate. A failure may need several runs
+/// to recur, so its message names a file with all calls, service runs and log entries.
+/// </remarks>
 [Collection<RunsAlone>]
 public sealed class RandomCallTests(ITestOutputHelper output)
 {

@@ -1,6 +1,10 @@
 namespace Failover.IntegrationTests.Randomized;
 
 /// <summary>Runs whole members under random faults and checks safety and liveness; see docs/design/verification.md.</summary>
+/// <remarks>
+/// Five members with data directories and two without run on the in-memory network. Each seed alternates between faults and recovery
+/// procedures. After each phase, every member must have a session and the same index, and the cluster must be quiet.
+/// </remarks>
 [Collection<RunsAlone>]
 public sealed class RandomizedTests(ITestOutputHelper output)
 {

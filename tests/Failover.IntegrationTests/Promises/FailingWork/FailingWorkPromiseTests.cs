@@ -3,6 +3,7 @@ using Failover.IntegrationTests.Promises.Checks;
 namespace Failover.IntegrationTests.Promises.FailingWork;
 
 /// <summary>Checks that work either runs or is reported; see docs/design/verification.md. All times are virtual seconds.</summary>
+/// <remarks>Time is virtual because the outcomes depend on the proportions of the default durations.</remarks>
 public sealed class FailingWorkPromiseTests(ITestOutputHelper output)
 {
     private const int Minute = 60;
