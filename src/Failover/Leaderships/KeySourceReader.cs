@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Leaderships;
 
 /// <summary>Reads one group's key source periodically, and applies each successful read. A failed read changes nothing.</summary>
+/// <remarks>A read that ignores its timeout is still awaited, because such calls would otherwise pile up.</remarks>
 internal sealed class KeySourceReader(
     KeySourceUse use,
     ElectionGroups groups,

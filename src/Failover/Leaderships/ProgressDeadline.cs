@@ -1,6 +1,7 @@
 namespace Failover.Leaderships;
 
 /// <summary>The time by which a term must next report progress. Thread-safe.</summary>
+/// <remarks>It belongs to the term. If each restart reset it, a service that always throws would never miss it.</remarks>
 /// <param name="timeout">The election's <see cref="ElectionOptions.ProgressTimeout"/>.</param>
 /// <param name="clock">The lease's clock, so that a breakpoint that keeps the lease is no miss.</param>
 internal sealed class ProgressDeadline(TimeSpan timeout, TimeProvider clock)

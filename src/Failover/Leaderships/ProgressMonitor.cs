@@ -7,6 +7,11 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Leaderships;
 
 /// <summary>Resigns a term of one election when it misses its <see cref="ProgressDeadline"/>.</summary>
+/// <remarks>
+/// A planned stop restarts the deadline once, so that a final flush does not turn a handover into a failure. The deadline keeps running,
+/// because it distinguishes a long batch that still reports from a deadlock. The timers are ordinary ones, because safety does not depend
+/// on them, and <c>MaxThreadPoolDelay</c> covers a starved thread pool.
+/// </remarks>
 internal sealed class ProgressMonitor(
     TimeSpan timeout,
     IReadOnlyList<LeaderServiceRunner> runners,

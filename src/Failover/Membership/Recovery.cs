@@ -12,6 +12,10 @@ namespace Failover.Membership;
 /// <summary>
 /// Recovers from permanent quorum loss by making this member the only voter, with everything in its data directory, committed or not.
 /// </summary>
+/// <remarks>
+/// Reading the log commits all its entries, so a copy is read. The marker file of a rejected recovery is renamed, so that a restart loop
+/// cannot retry it.
+/// </remarks>
 internal sealed class Recovery(RecoveryStore store, SurvivorAddress address, PresenceProbe probe, TimeProvider timeProvider)
 {
     /// <summary>

@@ -4,7 +4,10 @@ namespace Failover.Transport;
 /// Cancels an operation after a timeout that is extended by the thread pool's delay. Timers overtake the pool's queue, so an ordinary
 /// timeout would blame the peer for a response that is waiting in that queue. Disposing of it stops the timeout.
 /// </summary>
-/// <remarks>The delay is measured when the timeout elapses, because a backlog may begin during the operation.</remarks>
+/// <remarks>
+/// The delay is measured when the timeout elapses, because a backlog may begin during the operation. The peer's handshake timeout is not
+/// extended, so a member with a longer delay can keep its connection, but may be unable to replace it.
+/// </remarks>
 internal sealed class PoolAwareTimeout : IDisposable
 {
     /// <summary>How often an operation may pass through the queue: once to connect, twice for TLS, and once for the response.</summary>

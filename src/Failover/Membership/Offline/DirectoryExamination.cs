@@ -11,6 +11,7 @@ namespace Failover.Membership;
 /// Determines what a data directory contains and whether its member would start. It opens a copy as the member would, so the directory is
 /// not changed (docs/design/storage.md).
 /// </summary>
+/// <remarks>Failures of the copy or of access are reported separately, because only the data can justify replacing a directory.</remarks>
 internal static class DirectoryExamination
 {
     /// <summary>The files that a directory may contain and still count as empty.</summary>
