@@ -52,6 +52,7 @@ public interface ILeaderElection
     /// Resigns the leadership that this process holds. Its leader services are stopped and awaited, and then another member is promoted.
     /// This member is ineligible for the duration of the <c>Quarantine</c> setting.
     /// </summary>
+    /// <remarks>The call resigns this member's current term, even if the caller is left over from an earlier one.</remarks>
     /// <param name="reason">The reason to record in the audit trail; at most 1,024 characters.</param>
     /// <param name="cancellationToken">Cancels the wait, but not the resignation.</param>
     /// <exception cref="ArgumentException">The reason is too long, or ends like the record of an approved drain or balance.</exception>
