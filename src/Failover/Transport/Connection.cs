@@ -10,7 +10,7 @@ namespace Failover.Transport;
 /// </summary>
 /// <remarks>
 /// A <see cref="NetworkStream"/> notices a close only during a read. Here a read is always pending, so that the close of an idle connection
-/// is seen at once, and a socket is released even if its owner is waiting for a stalled disk (docs/design/failure-detection.md).
+/// is seen at once, and a socket is released even if its owner is waiting for a stalled disk.
 /// </remarks>
 internal abstract class Connection(EndPoint? localEndPoint, EndPoint? remoteEndPoint) : Stream
 {

@@ -1,6 +1,6 @@
 namespace Failover.Core.Tests.Sessions;
 
-/// <summary>A stopping member with many leaderships hands them over with its goodbye message (docs/design/coordinator.md).</summary>
+/// <summary>A stopping member with many leaderships hands them over with its goodbye message.</summary>
 public sealed class ManyLeadershipsShutdownTests
 {
     private readonly string[] _names = [.. Enumerable.Range(0, 150).Select(number => $"n{number}")];

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Members identify each other by name, so each host may spell the addresses differently (docs/design/raft.md).</summary>
+/// <summary>Members identify each other by name, so each host may spell the addresses differently.</summary>
 public sealed class AddressSpellingTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];

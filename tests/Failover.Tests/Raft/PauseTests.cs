@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>A pause of the whole process is not taken for the silence of other members (docs/design/raft.md).</summary>
+/// <summary>A pause of the whole process is not taken for the silence of other members.</summary>
 public sealed class PauseTests
 {
     private static readonly Timing Timing = Timing.Default;

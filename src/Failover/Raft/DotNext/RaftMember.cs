@@ -42,7 +42,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// <inheritdoc />
     public EndPoint EndPoint => address;
 
-    /// <summary>Derived from the name, because hosts may use different addresses for the same member (docs/design/raft.md).</summary>
+    /// <summary>Derived from the name, because hosts may use different addresses for the same member.</summary>
     public ClusterMemberId Id { get; } = IdOf(name);
 
     /// <inheritdoc />
