@@ -7,5 +7,6 @@ public static class FailoverPolicies
     public const string View = "Failover.View";
 
     /// <summary>The policy for sending commands. If it is not defined, commands are denied.</summary>
+    /// <remarks>There is no default, because an application's authenticated users are rarely its operators.</remarks>
     public const string Operate = "Failover.Operate";
 }
