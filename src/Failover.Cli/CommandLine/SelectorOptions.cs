@@ -177,26 +177,10 @@ internal sealed class SelectorOptions
     }
 
     /// <summary>Returns the selection as arguments for another command.</summary>
-    public string WordsOf(Call call)
+    public SelectionWords WordsOf(Call call)
     {
         var narrowed = FromOptions(call);
-        List<string> words = [ArgumentOf(call)];
-        foreach (var name in narrowed.Names)
-        {
-            words.AddRange(["--name", name]);
-        }
-
-        if (narrowed.Member is { } member)
-        {
-            words.AddRange(["--member", member]);
-        }
-
-        if (narrowed.State is { } state)
-        {
-            words.AddRange(["--state", state]);
-        }
-
-        return ShellWords.Join(words.Where(word => word.Length > 0));
+        return new SelectionWords(ArgumentOf(call), narrowed.Names, narrowed.Member, narrowed.State);
     }
 
     /// <summary>Applies a selector, and adds spelling suggestions to its errors.</summary>

@@ -12,8 +12,8 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     /// <summary>The lines to print if nothing is selected.</summary>
     public IReadOnlyList<string> Empty { get; init; } = ["No election matches the filter."];
 
-    /// <summary>The advice after a failure.</summary>
-    public string NextStep { get; init; } = "To review the current state: failover status";
+    /// <summary>Given the user's selection, returns the advice after a failure.</summary>
+    public Func<SelectionWords, string> NextStep { get; init; } = selection => $"To review the current state: {selection.StatusLine()}";
 
     /// <summary>Given a group's name, states that the command does not cover its later keys; null if that is obvious.</summary>
     public Func<string, string>? LaterKeys { get; init; }
@@ -29,6 +29,6 @@ internal sealed record BulkWording(Func<string, string> Prompt, string Verb, str
     {
         Noun = "request",
         Empty = empty,
-        NextStep = "To review those that are still open: failover requests",
+        NextStep = selection => $"To review those that are still open: {selection.CommandLine("requests")}",
     };
 }

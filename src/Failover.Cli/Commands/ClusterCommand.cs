@@ -86,7 +86,7 @@ internal abstract class ClusterCommand : CliCommand
 
     /// <summary>Queries and prints the state that resulted from the command.</summary>
     protected virtual Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
-        ImpactReport.ReportAsync(call, plan.Released, cancellationToken);
+        ImpactReport.ReportAsync(call, plan.Released, SelectionWords.None, cancellationToken);
 
     /// <summary>Returns the error to report for a command that was not confirmed.</summary>
     protected virtual Task<CliException> ExplainTimeoutAsync(

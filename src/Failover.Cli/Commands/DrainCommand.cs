@@ -60,6 +60,9 @@ internal sealed class DrainCommand : MemberCommand
         };
     }
 
+    protected override Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        ImpactReport.ReportAsync(call, plan.Released, SelectionWords.None with { Member = plan.Subject }, cancellationToken);
+
     // The message of a failed approval states the next step.
     protected override Task<IReadOnlyList<string>> AdviseAsync(
         Call call, Plan plan, CliException error, CancellationToken cancellationToken) =>

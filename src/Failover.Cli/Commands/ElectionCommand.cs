@@ -212,10 +212,13 @@ internal abstract class ElectionCommand : ClusterCommand
         var sender = new BulkSender(call, KeyOf(call), body => WithCommonFields(call, body));
         ElectionReport[] reports = [.. selection.Failures, .. await sender.SendAsync(steps, cancellationToken)];
         PrintResults(call, wording, reports);
-        BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep]);
+
+        // The command may have changed the state by which the elections were selected.
+        var words = Selector.WordsOf(call) with { State = null };
+        BulkResultView.ThrowIfFailed(reports, wording.Verb, wording.Noun, [.. sender.Outage?.Next ?? [], wording.NextStep(words)]);
         if (!call.IsJson && !call.Get(Change.DryRun))
         {
-            await ImpactReport.ReportAsync(call, released, cancellationToken);
+            await ImpactReport.ReportAsync(call, released, words, cancellationToken);
         }
     }
 

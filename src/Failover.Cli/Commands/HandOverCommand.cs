@@ -30,7 +30,7 @@ internal sealed class HandOverCommand : ElectionCommand
         CandidateOf(call) is { } target ? $"vacant, or already led by {target}" : "vacant")
     {
         Consequence = "Balancing skips the new leaders, because an operator chose them. " +
-            "To move them too (add --approve if they require approval): failover balance --include-chosen",
+            $"To move them too (add --approve if they require approval): {BalanceCommandOf(call)}",
     };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
@@ -48,6 +48,13 @@ internal sealed class HandOverCommand : ElectionCommand
         error.Outcome == OperatorOutcome.Conflict && NeedsSeveralOperators(election)
             ? AdviseResignation(call, election)
             : base.Advise(call, plan, error, election);
+
+    /// <summary>Keeps only the selection's names, because its member no longer leads the elections.</summary>
+    private string BalanceCommandOf(Call call)
+    {
+        var names = Selector.WordsOf(call) with { Member = null, State = null };
+        return $"{names.CommandLine("balance")} --include-chosen";
+    }
 
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,

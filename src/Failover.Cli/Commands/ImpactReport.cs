@@ -28,7 +28,9 @@ internal static class ImpactReport
             printer.Note(new Piece($"{leader} leads {subject}{effect}.", prospect.Tone));
             if (prospect.Fix is "resume" or "explain")
             {
-                var selection = isOne || prospect.Fix == "explain" ? printer.ArgumentsOf(first) : $"--member {ShellWords.Quote(leader)}";
+                // Without the state, the command would also restart the stopped elections that this member led last.
+                var led = $"--member {ShellWords.Quote(leader)} --state led";
+                var selection = isOne || prospect.Fix == "explain" ? printer.ArgumentsOf(first) : led;
                 var purpose = prospect.Fix == "resume" ? "  To resume first: " : "  To see why: ";
                 printer.Note(purpose, Piece.Command($"failover {prospect.Fix} {selection}"));
             }
@@ -52,7 +54,8 @@ internal static class ImpactReport
     }
 
     /// <summary>Waits briefly for the elections to settle, and prints the result.</summary>
-    public static async Task ReportAsync(Call call, IReadOnlyList<ElectionStatus> released, CancellationToken cancellationToken)
+    public static async Task ReportAsync(
+        Call call, IReadOnlyList<ElectionStatus> released, SelectionWords selection, CancellationToken cancellationToken)
     {
         try
         {
@@ -72,7 +75,7 @@ internal static class ImpactReport
                         now = [.. status.Elections.Where(election => terms.ContainsKey(election.Name))];
                     }
 
-                    Print(call.Printer, status, now, terms);
+                    Print(call.Printer, status, now, terms, selection);
                     return;
                 }
 
@@ -137,7 +140,8 @@ internal static class ImpactReport
     private static bool IsSettled(long term, ElectionStatus now) =>
         now.Leader is null ? now.Request is not null || now.Pause is not null : now.Term > term;
 
-    private static void Print(Printer printer, ClusterStatus? status, ElectionStatus[] elections, Dictionary<string, long> terms)
+    private static void Print(
+        Printer printer, ClusterStatus? status, ElectionStatus[] elections, Dictionary<string, long> terms, SelectionWords selection)
     {
         if (status is null || terms.Count <= MaxElections)
         {
@@ -163,10 +167,10 @@ internal static class ImpactReport
         if (led.Contains(false))
         {
             var count = CountText.Of(led[false].Count(), "election");
-            printer.Line(Piece.Warning($"Not released yet: {count}. To check again: failover status"));
+            printer.Line(Piece.Warning($"Not released yet: {count}. To check again: "), Piece.Command(selection.StatusLine()));
         }
 
-        VacancyView.Summarize(printer, status with { Elections = elections });
+        VacancyView.Summarize(printer, status with { Elections = elections }, selection);
     }
 
     private static void Print(Printer printer, long term, ElectionStatus now)

@@ -23,7 +23,7 @@ internal sealed class PauseCommand : ElectionCommand
     protected override BulkWording WordingOf(Call call) => new(count => $"Pause {count}?", "paused", "already paused")
     {
         LaterKeys = group => $"Keys that the group {group} gains later are not paused.",
-        Effect = paused => [" ", .. DescribeLeaders([.. paused.Select(report => report.Before!)], Selector.WordsOf(call))],
+        Effect = paused => [" ", .. DescribeLeaders([.. paused.Select(report => report.Before!)], Selector.WordsOf(call).ToString())],
     };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>

@@ -39,7 +39,7 @@ internal sealed class PolicySetCommand : PolicyCommand
                 $"To require approval, use --name {PromotionPolicy.OperatorApprovedName}."));
         }
 
-        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : Selector.WordsOf(call);
+        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : Selector.WordsOf(call).ToString();
         call.Printer.Line(
             Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
             Piece.Command($"failover policy reset {selection} --reason TEXT"));

@@ -49,7 +49,11 @@ internal sealed class RemoveElectionCommand : ElectionCommand
 
     protected override BulkWording WordingOf(Call call) => new(
         count => $"{Finality} Remove {count}, counting each partition set as one? The first removal prevents a downgrade below 1.0.",
-        "removed");
+        "removed")
+    {
+        // The name of a removed election no longer matches anything, which is an error.
+        NextStep = _ => "To review the current state: failover status",
+    };
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
         BulkStep.Of(BulkForms.Remove, new BulkBody(), election)! with { Expected = new ExpectedElection { Election = NameOf(election) } };

@@ -39,16 +39,17 @@ internal sealed class RequestsCommand : CliCommand
             return;
         }
 
+        var selection = _selector.WordsOf(call);
         if (requests.Count > GroupedGrid.MaxRows && !call.Get(_all))
         {
             RequestView.Summarize(call.Printer, awaiting);
             call.Printer.Line();
-            VacancyView.Summarize(call.Printer, status with { Elections = elections });
+            VacancyView.Summarize(call.Printer, status with { Elections = elections }, selection);
             call.Printer.Line("List every request: ", Piece.Command($"{call.Repeat()} --all"));
         }
         else if (requests.Count > 0)
         {
-            RequestView.List(call.Printer, awaiting, call.Clock);
+            RequestView.List(call.Printer, awaiting, selection, call.Clock);
         }
         else
         {
@@ -60,7 +61,7 @@ internal sealed class RequestsCommand : CliCommand
 
             if (elections.Count(election => election.Leader is null) > VacancyView.MaxListed)
             {
-                VacancyView.Summarize(call.Printer, status with { Elections = elections });
+                VacancyView.Summarize(call.Printer, status with { Elections = elections }, selection);
             }
             else if (status.Outage is null)
             {

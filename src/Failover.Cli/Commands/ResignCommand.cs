@@ -22,7 +22,7 @@ internal sealed class ResignCommand : ElectionCommand
 
     protected override BulkWording WordingOf(Call call) => new(count => $"Make the leaders of {count} resign?", "released", "vacant")
     {
-        NextStep = $"{StuckLeaderText.Remedy("its member")}. To review the current state: failover status",
+        NextStep = selection => $"{StuckLeaderText.Remedy("its member")}. To review the current state: {selection.StatusLine()}",
     };
 
     /// <summary>A conflict under a leader means that this resignation has timed out, or that another one is still waiting.</summary>

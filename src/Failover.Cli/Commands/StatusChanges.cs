@@ -34,13 +34,14 @@ internal sealed class StatusChanges(Call call, SelectorOptions selector, Cluster
     {
         if (!selector.IsSet(call))
         {
-            StatusView.Print(call.Printer, _shown, summary, call.Clock);
+            StatusView.Print(call.Printer, _shown, summary, SelectionWords.None, call.Clock);
         }
         else if (selector.IsPattern(call) || _watched.Count > 1)
         {
             // The member cannot intersect the argument with --name, but only it has the totals.
             var selected = StatusSummary.OfSelected(_shown, [.. _watched.Values], showsAll: false);
-            StatusView.Print(call.Printer, _shown, selected with { Totals = summary.Totals, Warnings = summary.Warnings }, call.Clock);
+            selected = selected with { Totals = summary.Totals, Warnings = summary.Warnings };
+            StatusView.Print(call.Printer, _shown, selected, selector.WordsOf(call), call.Clock);
         }
         else if (_watched.Keys.FirstOrDefault() is { } name)
         {

@@ -48,7 +48,7 @@ internal sealed class StatusCommand : CliCommand
         }
         else
         {
-            StatusView.Print(call.Printer, status, summary, call.Clock, call.Get(_all));
+            StatusView.Print(call.Printer, status, summary, _selector.WordsOf(call), call.Clock, call.Get(_all));
         }
 
         if (call.Get(_check) || call.Get(_checkVoters))

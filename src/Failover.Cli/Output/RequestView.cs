@@ -4,7 +4,7 @@ namespace Failover.Cli.Output;
 internal static class RequestView
 {
     /// <summary>Lists the requests of elections that each have one.</summary>
-    public static void List(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock)
+    public static void List(Printer printer, IReadOnlyList<ElectionStatus> elections, SelectionWords selection, TimeProvider clock)
     {
         PromotionRequest[] requests = [.. elections.Select(election => election.Request!)];
         var grid = new Grid("REQUEST", "REVISION", "ELECTION", "CANDIDATE", "APPROVALS", "OPENED", "WHY")
@@ -40,7 +40,7 @@ internal static class RequestView
         if (elections.Count(election => election.Pause is null) > 1)
         {
             var candidate = VacancyView.CandidateOption(ApprovalChoice.Alternative(requests));
-            printer.Line("Approve several together: ", Piece.Command($"failover approve --all{candidate}"));
+            printer.Line("Approve several together: ", Piece.Command(selection.ApproveLine() + candidate));
         }
     }
 

@@ -6,7 +6,8 @@ internal static class StatusView
     private const int MaxMembers = 10;
 
     /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
-    public static void Print(Printer printer, ClusterStatus status, StatusSummary summary, TimeProvider clock, bool showsAll = false)
+    public static void Print(
+        Printer printer, ClusterStatus status, StatusSummary summary, SelectionWords selection, TimeProvider clock, bool showsAll = false)
     {
         printer.Line(
             Piece.Strong(status.ClusterId),
@@ -21,7 +22,7 @@ internal static class StatusView
             printer.Line(Piece.Warning(warning));
         }
 
-        VacancyView.PrintCauses(printer, summary.Causes);
+        VacancyView.PrintCauses(printer, summary.Causes, selection);
         printer.Line();
         PrintElections(printer, status, summary, clock);
         if (summary.Selected is null)

@@ -7,20 +7,19 @@ internal static class VacancyView
     public const int MaxListed = StatusSummary.MaxVacancies;
 
     /// <summary>Names the causes of the vacancies, each in one line with the command to run. The dashboard shows the same lines.</summary>
-    public static void Summarize(Printer printer, ClusterStatus status) =>
-        PrintCauses(printer, VacancySummary.Of(status).Select(VacancyLine.Of));
+    public static void Summarize(Printer printer, ClusterStatus status, SelectionWords selection) =>
+        PrintCauses(printer, VacancySummary.Of(status).Select(VacancyLine.Of), selection);
 
-    /// <summary>Prints each cause with the command to run.</summary>
-    public static void PrintCauses(Printer printer, IEnumerable<VacancyLine> causes)
+    /// <summary>Prints each cause with the command to run, which stays within the user's selection.</summary>
+    public static void PrintCauses(Printer printer, IEnumerable<VacancyLine> causes, SelectionWords selection)
     {
         foreach (var cause in causes)
         {
-            var member = cause.Member is null ? null : $"--member {ShellWords.Quote(cause.Member)}";
-            var (purpose, selection) = cause.Command switch
+            var purpose = cause.Command switch
             {
-                VacancySummary.Approve => ("Review and decide", member ?? "--all"),
-                VacancySummary.Resume => ("Next step", $"{member} --state vacant".TrimStart()),
-                _ => ("See why", null),
+                VacancySummary.Approve => "Review and decide",
+                VacancySummary.Resume => "Next step",
+                _ => "See why",
             };
             printer.Line(Piece.Bad($"{cause.Text}."));
             if (cause.Detail is { } detail)
@@ -28,8 +27,7 @@ internal static class VacancyView
                 printer.Line("  ", Piece.Warning(detail));
             }
 
-            selection = selection is null || cause.Count == 1 ? printer.ArgumentsOf(cause.Election) : selection;
-            printer.Line($"  {purpose}: ", Piece.Command($"failover {cause.Command} {selection}{CandidateOption(cause.Candidate)}"));
+            printer.Line($"  {purpose}: ", Piece.Command(RemedyOf(printer, cause, selection) + CandidateOption(cause.Candidate)));
         }
     }
 
@@ -114,5 +112,23 @@ internal static class VacancyView
         }
 
         return election.WhyVacant is null ? $"failover explain {printer.ArgumentsOf(election.Name)}" : null;
+    }
+
+    private static string RemedyOf(Printer printer, VacancyLine cause, SelectionWords selection)
+    {
+        if (cause.Count == 1 || cause.Command is not (VacancySummary.Approve or VacancySummary.Resume))
+        {
+            return $"failover {cause.Command} {printer.ArgumentsOf(cause.Election)}";
+        }
+
+        var narrowed = selection with { Member = cause.Member ?? selection.Member };
+        if (cause.Command == VacancySummary.Approve)
+        {
+            return narrowed.ApproveLine();
+        }
+
+        // A selector has only one state. "paused" can be replaced, because resume skips the other elections anyway.
+        var state = selection.State is null or "paused" ? "vacant" : selection.State;
+        return (narrowed with { State = state }).CommandLine(cause.Command);
     }
 }

@@ -179,7 +179,7 @@ public sealed class GroupKeyTests
     [Theory]
     [InlineData("pause tenant --reason x", "Keys that the group tenant gains later are not paused.")]
     [InlineData("policy set tenant --approvals 2 --reason x --yes", "gains later do not get this policy. To cover them, set Failover:Elections:tenant:Promotion")]
-    [InlineData("hand-over tenant --yes", "(add --approve if they require approval): failover balance --include-chosen")]
+    [InlineData("hand-over tenant --yes", "(add --approve if they require approval): failover balance tenant --include-chosen")]
     public async Task A_command_on_a_group_states_what_it_means_for_later(string line, string expected)
     {
         await using var member = await StartAsync();
