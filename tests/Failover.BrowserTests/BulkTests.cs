@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
@@ -44,6 +45,45 @@ public sealed class BulkTests(Chromium chromium)
         await Expect(page.Total("elections")).ToContainTextAsync("400 of 400");
         await Expect(page.Vacancies).ToHaveCountAsync(0);
         Assert.Equal(2, view.Requested.Count(url => url.EndsWith("/approve", StringComparison.Ordinal)));
+        view.AssertClean();
+    }
+
+    [Fact]
+    public async Task The_dialog_shows_three_reasons_for_approval_and_counts_the_others()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 7, billing: 7);
+        await fleet.StartAsync();
+        await fleet.OpenRequestsAsync();
+        await using var view = await chromium.OpenAsync();
+
+        // The last two requests keep their real reason. Null stands for the response of an earlier release.
+        string?[] reasons = ["the replica <b>lags</b>", new string('x', 200), "fourth", "fifth", null];
+        await view.Page.RouteAsync(url => url.Contains("/overview/selection", StringComparison.Ordinal), async route =>
+        {
+            var response = await route.FetchAsync();
+            var rows = JsonNode.Parse(await response.TextAsync())!;
+            foreach (var (index, reason) in reasons.Index())
+            {
+                rows[index]!["request"]!["why"] = reason;
+            }
+
+            await route.FulfillAsync(new() { ContentType = "application/json", Body = rows.ToJsonString() });
+        });
+        await view.GoAsync(fleet.Address);
+        await view.ShowOnAsync(360, 740, ColorScheme.Light);
+        var page = new OperatorPage(view);
+
+        await page.Vacancies.Locator("button").ClickAsync();
+
+        await Expect(page.Dialog.Locator(".reasons p")).ToHaveTextAsync(
+        [
+            $"Approval needed for 2 requests: {fleet.Operations.Status.Elections[^1].Request!.Why}",
+            $"Approval needed for 1 request: {reasons[0]}",
+            $"Approval needed for 1 request: {reasons[1]}",
+            "… and 2 more reasons. Each election’s details show its reason.",
+        ]);
+        Assert.Equal(0, await page.Dialog.EvaluateAsync<int>("dialog => dialog.scrollWidth - dialog.clientWidth"));
         view.AssertClean();
     }
 

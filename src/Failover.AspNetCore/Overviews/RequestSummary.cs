@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Failover.Shared;
 
 namespace Failover.AspNetCore.Overviews;
@@ -9,6 +10,9 @@ internal sealed record RequestSummary(
     /// <summary>Whether another candidate can be proposed if the request is rejected.</summary>
     public required bool HasOtherCandidate { get; init; }
 
+    [Description("The policy's reason for requiring approval, shortened.")]
+    public required string Why { get; init; }
+
     public static RequestSummary Of(ElectionStatus election, PromotionRequest request) => new(
         request.Number,
         request.Revision,
@@ -19,5 +23,6 @@ internal sealed record RequestSummary(
         ApprovalChoice.Offered(request))
     {
         HasOtherCandidate = ApprovalChoice.HasOtherCandidate(election),
+        Why = ApprovalText.ShortReasonOf(request),
     };
 }

@@ -61,7 +61,7 @@ internal abstract class DecisionCommand : ElectionCommand
 
     protected sealed override void Summarize(Call call, IReadOnlyList<ElectionStatus> elections)
     {
-        RequestView.Summarize(call.Printer, elections);
+        RequestView.Summarize(call.Printer, elections, Selector.WordsOf(call));
         Warn(call, elections);
     }
 

@@ -42,7 +42,7 @@ internal sealed class RequestsCommand : CliCommand
         var selection = _selector.WordsOf(call);
         if (requests.Count > GroupedGrid.MaxRows && !call.Get(_all))
         {
-            RequestView.Summarize(call.Printer, awaiting);
+            RequestView.Summarize(call.Printer, awaiting, selection);
             call.Printer.Line();
             VacancyView.Summarize(call.Printer, status with { Elections = elections }, selection);
             call.Printer.Line("List every request: ", Piece.Command($"{call.Repeat()} --all"));

@@ -3,6 +3,8 @@ namespace Failover.Cli.Output;
 /// <summary>Prints promotion requests.</summary>
 internal static class RequestView
 {
+    private const int MaxReasons = 3;
+
     /// <summary>Lists the requests of elections that each have one.</summary>
     public static void List(Printer printer, IReadOnlyList<ElectionStatus> elections, SelectionWords selection, TimeProvider clock)
     {
@@ -54,10 +56,28 @@ internal static class RequestView
         ];
 
     /// <summary>Prints the essential evidence of several requests. If there are many, those with the same evidence share a row.</summary>
-    public static void Summarize(Printer printer, IReadOnlyList<ElectionStatus> elections)
+    public static void Summarize(Printer printer, IReadOnlyList<ElectionStatus> elections, SelectionWords selection)
     {
-        PrintEssentials(printer, [.. elections.Select(election => election.Request!)]);
+        PromotionRequest[] requests = [.. elections.Select(election => election.Request!)];
+        PrintEssentials(printer, requests);
+        PrintReasons(printer, requests, selection);
         PrintNotices(printer, elections);
+    }
+
+    private static void PrintReasons(Printer printer, PromotionRequest[] requests, SelectionWords selection)
+    {
+        var reasons = requests.CountBy(ApprovalText.ShortReasonOf).OrderByDescending(reason => reason.Value).ToArray();
+        foreach (var (reason, count) in reasons.Take(MaxReasons))
+        {
+            printer.Line($"Approval needed for {CountText.Of(count, "request")}: ", Piece.Warning(reason));
+        }
+
+        if (reasons.Length > MaxReasons)
+        {
+            printer.Line(
+                $"… and {CountText.Of(reasons.Length - MaxReasons, "more reason")}. To list them: ",
+                Piece.Command($"{selection.CommandLine("requests")} --all"));
+        }
     }
 
     private static void PrintNotices(Printer printer, IReadOnlyList<ElectionStatus> elections)
@@ -73,10 +93,10 @@ internal static class RequestView
         }
     }
 
-    private static void PrintEssentials(Printer printer, IReadOnlyList<PromotionRequest> requests)
+    private static void PrintEssentials(Printer printer, PromotionRequest[] requests)
     {
         string[] columns = ["CANDIDATE", "APPROVALS", "PREVIOUS LEADER"];
-        if (requests.Count > GroupedGrid.MaxRows)
+        if (requests.Length > GroupedGrid.MaxRows)
         {
             GroupedGrid.Print(printer, columns, requests.Select(request => (request.Election, Essentials(request))));
             return;

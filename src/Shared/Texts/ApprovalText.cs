@@ -11,6 +11,11 @@ internal static class ApprovalText
     /// <summary>The most variants that a summary of several requests names.</summary>
     private const int MaxVariants = 2;
 
+    private const int MaxReasonLength = 200;
+
+    /// <summary>The policy's reason for requiring approval, shortened for a summary of several requests.</summary>
+    public static string ShortReasonOf(PromotionRequest request) => PlainText.Shorten(DisplayText.Of(request.Why), MaxReasonLength);
+
     /// <summary>The most approvals that one candidate has, because approvals of different candidates do not add up.</summary>
     public static int CountOf(PromotionRequest request) =>
         request.Approvals.CountBy(approval => approval.Candidate).Select(count => count.Value).DefaultIfEmpty().Max();

@@ -12,6 +12,7 @@ import { toast } from './toasts.js';
 import { count, figure, oneLine, outcomeOf, sentence } from './words.js';
 
 const PINNED = 'Each decision applies only to the revision listed here. A request that has changed since then is left open.';
+const MAX_REASONS = 3;
 
 const request = row => ({ request: row.request.number, revision: row.request.revision });
 const term = row => ({ term: row.term });
@@ -110,6 +111,7 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
   show([
     h('h2', { id: 'dialog-title' }, `${title} ${count(rows.length, noun)}`),
     h('p', null, text),
+    noun === 'request' ? reasonsOf(rows) : [],
     h('div', { class: 'scroller bulk', tabindex: '0', role: 'region', 'aria-label': 'Selected elections' }, h('table', null,
       h('thead', null, h('tr', null, ['Election', 'State', 'Result'].map(heading => h('th', { scope: 'col' }, heading)))),
       h('tbody', null, items.map(({ row, result }) => h('tr', null, h('th', { scope: 'row' }, bdi(displayName(row.name))), h('td', null, stateOf(row), cautionOf(verb, row)), result))))),
@@ -120,6 +122,19 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
   if (preview) {
     await showPreview(verb, items, preview, form.querySelector('[value=go]'));
   }
+}
+
+/** The policies' reasons for requiring approval, the most frequent first. A member of an earlier release reports none. */
+function reasonsOf(rows) {
+  const counts = new Map();
+  for (const why of rows.map(row => row.request.why).filter(Boolean)) {
+    counts.set(why, (counts.get(why) ?? 0) + 1);
+  }
+  const shown = [...counts].sort(([, one], [, other]) => other - one).slice(0, MAX_REASONS);
+  const omitted = counts.size - shown.length;
+  return h('div', { class: 'reasons' },
+    shown.map(([why, number]) => h('p', null, `Approval needed for ${count(number, 'request')}: `, h('strong', null, bdi(why)))),
+    omitted > 0 ? h('p', null, `… and ${count(omitted, 'more reason')}. Each election’s details show its reason.`) : null);
 }
 
 const stateOf = ({ leader, term, vacancy, request, isPaused }) => [
