@@ -31,10 +31,13 @@ internal static class GridLayout
             }
         }
 
-        return WidthOfLast(table, columns, width) is { } room
-            ? table.SelectMany(row =>
-                Row([.. columns.Select(column => row[column])], [.. columns.Select(column => NaturalWidth(table, column))], room))
-            : grid.Rows.SelectMany(row => Block(grid, row, width));
+        if (WidthOfLast(table, columns, width) is not { } room)
+        {
+            return grid.Rows.SelectMany(row => Block(grid, row, width));
+        }
+
+        int[] widths = [.. columns.Select(column => NaturalWidth(table, column))];
+        return table.SelectMany(row => Row([.. columns.Select(column => row[column])], widths, room));
     }
 
     private static List<Piece[]> Table(Grid grid) =>
