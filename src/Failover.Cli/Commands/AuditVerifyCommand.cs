@@ -5,16 +5,19 @@ namespace Failover.Cli.Commands;
 
 internal sealed class AuditVerifyCommand : CliCommand
 {
+    private const string Preserve = "Preserve this trail, and compare it with the exports and audit sinks of the other members.";
+    private const string HeadUse = "--head is for an export or a rotated file, because the last hash changes whenever a trail grows.";
+
     private readonly Option<string?> _file = Parsers.Text(
         "--file", "Verify an exported file (JSON Lines) instead of the cluster.", 4_096, "file");
     private readonly Option<string?> _head = Parsers.Text(
-        "--head", "The expected hash of the last record, from an earlier run.", 64, "hash");
+        "--head", "The expected hash of the last record. Use it for an export or a rotated file, which no longer grows.", 64, "hash");
 
     public AuditVerifyCommand()
         : base(
             "verify",
             "Verifies the hash chain of the audit trail. Rewriting a record changes the last hash, " +
-            "so store that hash elsewhere and pass it with --head.",
+            "so store the last hash of an export or a rotated file elsewhere, and pass it with --head.",
             new Example("audit verify", "Verifies the records that the cluster retains."),
             new Example("audit verify --file audit.jsonl --head 9f86d081…", "Verifies an exported file against a stored hash."))
     {
@@ -26,32 +29,50 @@ internal sealed class AuditVerifyCommand : CliCommand
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
+        var head = call.Get(_head);
+        var check = new ChainCheck(head);
         var report = call.Get(_file) is { } file
-            ? await CheckFileAsync(file, cancellationToken)
-            : await CheckClusterAsync(call, cancellationToken);
-        if (report.Intact && call.Get(_head) is { } head && !string.Equals(head, report.Head, StringComparison.OrdinalIgnoreCase))
+            ? await CheckFileAsync(file, check, cancellationToken)
+            : await CheckClusterAsync(call, check, cancellationToken);
+        if (report.Intact && head is not null && !string.Equals(head, report.Head, StringComparison.OrdinalIgnoreCase))
         {
-            report = report with
-            {
-                Intact = false,
-                Problem =
-                    $"The hash of the last record, {Words.Number(report.Last)}, does not match --head. It is {report.Head ?? "none"}",
-            };
+            var mismatch = DescribeMismatch(report, check.FindExpectedHead());
+            Print(call, report with { Intact = false, Problem = mismatch.Message });
+            throw mismatch;
         }
 
         Print(call, report);
         if (!report.Intact)
         {
-            throw new CliException(ExitCode.Failed, report.Problem ?? "The audit trail is broken.")
-            {
-                Next = ["Preserve this trail, and compare it with the exports and audit sinks of the other members."],
-            };
+            throw new CliException(ExitCode.Failed, report.Problem ?? "The audit trail is broken.") { Next = [Preserve] };
         }
     }
 
-    private static async Task<ChainReport> CheckClusterAsync(Call call, CancellationToken cancellationToken)
+    private static CliException DescribeMismatch(ChainReport report, EarlierHead? earlier)
     {
-        var check = new ChainCheck();
+        if (earlier is null)
+        {
+            return new CliException(
+                ExitCode.Failed,
+                $"The hash of the last record, {Words.Number(report.Last)}, does not match --head. It is {report.Head ?? "none"}")
+            {
+                Next = [Preserve, HeadUse],
+            };
+        }
+
+        // A new history is not chained to the stored hash, so it must not go unmentioned.
+        string[] histories = [.. report.NewHistories.Select(history => $"A new history begins in line {Words.Number(history.Line)}.")];
+        return new CliException(
+            ExitCode.Failed,
+            $"The hash chain is intact, but --head is the hash of the earlier record {Words.Number(earlier.Number)}, " +
+            $"which is followed by {CountText.Of(earlier.Following, "record")}.")
+        {
+            Next = [.. histories, HeadUse],
+        };
+    }
+
+    private static async Task<ChainReport> CheckClusterAsync(Call call, ChainCheck check, CancellationToken cancellationToken)
+    {
         await foreach (var record in AuditReader.ReadAllAsync(call, 0, null, cancellationToken))
         {
             check.Add(record);
@@ -73,11 +94,10 @@ internal sealed class AuditVerifyCommand : CliCommand
             : null);
     }
 
-    private static async Task<ChainReport> CheckFileAsync(string file, CancellationToken cancellationToken)
+    private static async Task<ChainReport> CheckFileAsync(string file, ChainCheck check, CancellationToken cancellationToken)
     {
         // A member may be appending to the file. On Windows, the default sharing mode would fail either its write or this read.
         using var reader = new StreamReader(file, new FileStreamOptions { Share = FileShare.ReadWrite });
-        var check = new ChainCheck();
         var number = 0L;
         while (await reader.ReadLineAsync(cancellationToken) is { } line)
         {

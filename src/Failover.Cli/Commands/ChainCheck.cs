@@ -6,7 +6,8 @@ namespace Failover.Cli.Commands;
 /// Verifies the hash chain incrementally, in bounded memory. Record numbers may go back in two cases: a member repeats identical records
 /// after its file was moved away, and a reinitialized or recovered cluster begins a new history.
 /// </summary>
-internal sealed class ChainCheck
+/// <param name="expectedHead">The hash for <see cref="FindExpectedHead"/>, or null.</param>
+internal sealed class ChainCheck(string? expectedHead = null)
 {
     private readonly List<NewHistory> _newHistories = [];
     private AuditSequence? _current;
@@ -15,6 +16,8 @@ internal sealed class ChainCheck
     private AuditSequence? _undecided;
 
     private AuditRecord? _lastRead;
+    private AuditRecord? _expected;
+    private long _expectedLine;
     private long _first;
     private long _count;
     private long _repeated;
@@ -30,6 +33,12 @@ internal sealed class ChainCheck
     {
         _count++;
         _lastRead = record;
+        if (_expected is null && string.Equals(record.Hash, expectedHead, StringComparison.OrdinalIgnoreCase))
+        {
+            _expected = record;
+            _expectedLine = line;
+        }
+
         if (_current is null)
         {
             _first = record.Number;
@@ -64,6 +73,19 @@ internal sealed class ChainCheck
                 ? $"Record {Words.Number(number)} breaks the hash chain. It or the previous record was modified, or a record is missing."
                 : problem,
         };
+    }
+
+    /// <summary>Locates the expected hash, or returns null if no record has it. Call it after a report of an intact chain.</summary>
+    public EarlierHead? FindExpectedHead()
+    {
+        if (_expected is null || Last is not { } last)
+        {
+            return null;
+        }
+
+        // Record numbers ignore repetitions, but go back at the beginning of each later history.
+        var reused = _newHistories.Where(history => history.Line > _expectedLine).Sum(history => history.PreviousLast - history.First + 1);
+        return new EarlierHead(_expected.Number, last.Number - _expected.Number + reused);
     }
 
     private AuditSequence Begin(AuditRecord record, long line)

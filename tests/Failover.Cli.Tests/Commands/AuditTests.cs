@@ -210,6 +210,55 @@ public sealed class AuditTests : IDisposable
         Assert.Equal(1, await new Tool().RunAsync("audit", "verify", "--file", FilePath, "--head", cluster.Records[4].Hash));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_earlier_head_fails_but_the_trail_is_not_called_broken(bool isFile)
+    {
+        var cluster = new FakeCluster(records: 5);
+        await WriteAsync(cluster, lines => lines.AddRange(lines[1..4]));
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+        string[] source = isFile ? ["--file", FilePath] : [];
+
+        Assert.Equal(1, await tool.RunAsync(["audit", "verify", .. source, "--head", cluster.Records[2].Hash.ToUpperInvariant()]));
+
+        Assert.Contains(
+            "The hash chain is intact, but --head is the hash of the earlier record 3, which is followed by 2 records.",
+            tool.Error.Text,
+            StringComparison.Ordinal);
+        Assert.DoesNotContain("Preserve", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_records_after_an_earlier_head_include_a_new_history()
+    {
+        var cluster = new FakeCluster(records: 5);
+        var reinitialized = new FakeCluster(records: 0).Append("drained");
+        await WriteAsync(cluster, lines => lines.Add(JsonSerializer.Serialize(reinitialized, FailoverJson.Default.AuditRecord)));
+        var tool = new Tool();
+
+        Assert.Equal(1, await tool.RunAsync("audit", "verify", "--file", FilePath, "--head", cluster.Records[2].Hash));
+
+        Assert.Contains("record 3, which is followed by 3 records.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("A new history begins in line 6.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(3, 1, "Record 5 breaks the hash chain")]
+    [InlineData(4, 4, "does not match --head")]
+    public async Task A_head_never_makes_a_damaged_trail_look_intact(int removed, int head, string expected)
+    {
+        var cluster = new FakeCluster(records: 5);
+        await WriteAsync(cluster, lines => lines.RemoveAt(removed));
+        var tool = new Tool();
+
+        Assert.Equal(1, await tool.RunAsync("audit", "verify", "--file", FilePath, "--head", cluster.Records[head].Hash));
+
+        Assert.Contains(expected, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Preserve this trail", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_invalid_record_is_reported_with_its_line_number()
     {
