@@ -23,6 +23,8 @@ internal static partial class CliReference
         {
             "list of commands" => ListCommands(),
             "global options" => CommandReference.DescribeGlobalOptions(),
+            "selector" => CommandReference.DescribeSelector(),
+            "change options" => CommandReference.DescribeChangeOptions(),
             "reasons" => ListReasons(),
             _ => new CommandReference(name).Describe(),
         };

@@ -50,11 +50,30 @@ public sealed partial class CliReferenceTests
         Assert.Equal(0, await tool.RunAsync([.. path.Split(' '), "--help"]));
 
         var options = OptionInHelp().Matches(tool.Out.Text).Select(match => match.Groups[1].Value).Except(["--help"]).ToArray();
-        var tables = new CommandReference(path).Describe() + CommandReference.DescribeGlobalOptions();
+        var named = new CommandReference(path).Describe() + CommandReference.DescribeGlobalOptions();
+        var tables = named + CommandReference.DescribeSelector() + CommandReference.DescribeChangeOptions();
 
         Assert.NotEmpty(options);
         Assert.All(options, option => Assert.Matches($@"(?m)^\| `{option}[ `]", tables));
+        Assert.All(options, option => Assert.Matches($@"{option}[\s`\]]", named));
     }
+
+    [Fact]
+    public void The_page_has_each_shared_row_once()
+    {
+        var lines = CliReference.Update(ReadPage()).Split('\n');
+        var shared = (CommandReference.DescribeSelector() + CommandReference.DescribeChangeOptions()).Split('\n');
+
+        Assert.All(shared.Where(row => row.StartsWith("| `", StringComparison.Ordinal)), row => Assert.Single(lines, line => line == row));
+    }
+
+    [Theory]
+    [InlineData("wait", "--member")]
+    [InlineData("policy set", "--name")]
+    [InlineData("pause", "--yes")]
+    [InlineData("approve", "--reason")]
+    public void A_shared_option_with_another_meaning_keeps_its_row(string path, string option) =>
+        Assert.Contains($"\n| `{option}", new CommandReference(path).Describe(), StringComparison.Ordinal);
 
     private static string ReadPage() => File.ReadAllText(Page).ReplaceLineEndings("\n");
 

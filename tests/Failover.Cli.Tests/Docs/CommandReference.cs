@@ -13,6 +13,14 @@ internal sealed class CommandReference
     private const int SynopsisWidth = 100;
     private const string Required = "Required";
 
+    /// <summary>A command that has all shared parameters, with their usual meanings.</summary>
+    private static readonly CommandReference Typical = new("hand-over");
+
+    private static readonly string[][] SelectorRows =
+        [.. Typical._command.Arguments.Select(RowOf), .. Typical.RowsOf("--name", "--group-key", "--member", "--state")];
+
+    private static readonly string[][] ChangeRows = [.. Typical.RowsOf("--reason", "--dry-run", "--yes", "--idempotency-key")];
+
     private readonly string _path;
     private readonly CliCommand _command;
 
@@ -58,9 +66,13 @@ internal sealed class CommandReference
         return Markdown.Table(["Option", "Description"], root.Options.Select(RowOf));
     }
 
+    public static string DescribeSelector() => Markdown.Table(["Parameter", "Description"], SelectorRows);
+
+    public static string DescribeChangeOptions() => Markdown.Table(["Option", "Description"], ChangeRows);
+
     public string Describe()
     {
-        string[][] rows = [.. _command.Arguments.Select(RowOf), .. _options.Select(RowOf)];
+        string[][] rows = [.. _command.Arguments.Select(RowOf).Concat(_options.Select(RowOf)).Where(row => !IsShared(row))];
         var table = rows.Length == 0 ? "" : $"{Markdown.Table(["Parameter", "Description"], rows)}\n";
         var examples = _command.Examples.Select(example => $"# {example.Description}\nfailover {example.Line}\n");
         var purpose = Markdown.Wrap(Markdown.Of(_command.Description!).Split(' '), ProseWidth, indent: "");
@@ -82,6 +94,13 @@ internal sealed class CommandReference
             }
         }
     }
+
+    /// <summary>Whether a shared table has the row. The synopsis already shows that an option is required.</summary>
+    private static bool IsShared(string[] row) => SelectorRows.Concat(ChangeRows)
+        .Any(shared => row[0] == shared[0] && (row[1] == shared[1] || row[1] == $"{shared[1]} {Required}."));
+
+    private IEnumerable<string[]> RowsOf(params string[] names) =>
+        names.Select(name => RowOf(_options.Single(option => option.Name == name)));
 
     private static string[] RowOf(Argument argument) => [$"`<{argument.Name}>`", Markdown.Of(argument.Description!)];
 
