@@ -128,17 +128,16 @@ public sealed class TestCluster : IAsyncDisposable
     /// <param name="name">The member's name.</param>
     public Task StopAsync(string name) => this[name].StopAsync();
 
-    /// <summary>Waits until a running member is the leader, and returns that member.</summary>
+    /// <summary>Waits until a running member is the leader, and returns that member. Members without the election are ignored.</summary>
     /// <param name="election">The name of the election.</param>
     /// <param name="afterTerm">Leaderships in this term or an earlier one are ignored.</param>
+    /// <exception cref="ArgumentException">No running member has the election, and it does not belong to a group.</exception>
     /// <exception cref="TimeoutException">No leader is elected within <see cref="Patience"/>.</exception>
     public async Task<TestMember> WaitForLeaderAsync(string election, long afterTerm = 0)
     {
         TestMember? leader = null;
         await WaitForMembersAsync(
-            () =>
-                (leader = Running.FirstOrDefault(member => member.FindElection(election)?.Leadership is { } held && held.Term > afterTerm))
-                    is not null,
+            () => (leader = FindLeader(election, afterTerm)) is not null,
             () =>
                 $"election '{ElectionNames.Display(election)}' has no leader after term {afterTerm}: " +
                 $"{string.Join("; ", Running.Select(member => DescribeView(member, election)))}{DescribeUnknown(election)}")
@@ -308,6 +307,17 @@ public sealed class TestCluster : IAsyncDisposable
     /// <summary>Waits for a condition that has no meaning without a running member.</summary>
     private Task WaitForMembersAsync(Func<Task<bool>> condition, Func<string> describe) => PollAsync(
         () => Running.Any() ? condition() : Task.FromResult(false), () => Running.Any() ? describe() : "no member is running");
+
+    private TestMember? FindLeader(string election, long afterTerm)
+    {
+        // Unlike the key of a group, an ordinary election cannot be joined later. Its lookup throws an error that explains the name.
+        if (NameSyntax.GroupOf(election) is null && Running.All(member => member.FindElection(election) is null))
+        {
+            _ = Running.FirstOrDefault()?.Election(election);
+        }
+
+        return Running.FirstOrDefault(member => member.FindElection(election)?.Leadership is { } held && held.Term > afterTerm);
+    }
 
     private static string DescribeView(TestMember member, string election) =>
         member.FindElection(election) is { } joined ? $"{member.Name} sees {joined.Current}" : $"{member.Name} has not joined it";

@@ -1,6 +1,5 @@
 using Failover.Configuration;
 using Failover.Hosting;
-using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -52,10 +51,8 @@ public sealed class TestMember
             ? [.. registered.Partitions.Where(partition => Election(partition.Election).IsLeader)]
             : throw new ArgumentException($"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService.", nameof(set));
 
-    /// <summary>Returns the election, or null if it belongs to a group and this member has not joined it.</summary>
-    internal ILeaderElection? FindElection(string name) => NameSyntax.GroupOf(name) is null
-        ? Election(name)
-        : Host.Services.GetRequiredService<ILeaderElectionFactory>().Find(name);
+    /// <summary>Returns the election, or null if this member has not registered or joined it.</summary>
+    internal ILeaderElection? FindElection(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Find(name);
 
     /// <summary>Starts the host, and marks the member as gone if that fails.</summary>
     internal async Task StartAsync()

@@ -82,6 +82,22 @@ public sealed class TestClusterMessageTests
         Assert.Contains("'orders'", await TimeoutOf(cluster.WaitForCandidatesAsync("orders")), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_wait_for_a_leader_rejects_an_election_only_if_no_running_member_has_it()
+    {
+        var election = "billing";
+        await using var cluster = new TestCluster(1, failover => failover.AddElection(election), TolerantTimings.Apply);
+        await cluster.StartAsync();
+        election = "orders";
+        await cluster.JoinAsync("web");
+
+        Assert.Equal("web", (await cluster.WaitForLeaderAsync("orders")).Name);
+
+        await cluster.CrashAsync("web");
+        var error = await Assert.ThrowsAsync<ArgumentException>(() => cluster.WaitForLeaderAsync("orders"));
+        Assert.Contains("'orders'", error.Message, StringComparison.Ordinal);
+    }
+
     private static async Task<string> TimeoutOf(Task wait) => (await Assert.ThrowsAsync<TimeoutException>(() => wait)).Message;
 
     private interface IOutbox;
