@@ -7,11 +7,18 @@ namespace Failover.Testing;
 /// An election that the test controls directly, without a cluster. Use it to test code that depends on leadership, and use
 /// <see cref="TestCluster"/> to test failover. Thread-safe.
 /// </summary>
+/// <remarks>
+/// To test the service of a partition, pass <c>new PartitionSet("orders", 16)[3]</c> to its constructor. For the service of a group, pass
+/// <c>new ElectionKey("tenant", "acme")</c> both to its constructor and to <see cref="ForKey"/>.
+/// </remarks>
 /// <example>
 /// <code>
+/// using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
 /// var election = new FakeElection("orders");
 /// var running = election.RunAsync(new Dispatcher(orders));   // waits for leadership
 /// election.Grant();
+/// await election.WaitForProgressAsync(timeout.Token);        // the service has called ReportProgress
+/// Assert.True(orders.Dispatched > 0);
 /// election.Revoke();                                         // its token is cancelled
 /// await running;
 /// </code>
@@ -25,6 +32,7 @@ public sealed class FakeElection : ILeaderElection
     private readonly List<ChannelWriter<ElectionSnapshot>> _watchers = [];
     private FakeLeadership? _leadership;
     private TaskCompletionSource<Leadership> _granted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _progress = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Creates an election that has no leader.</summary>
     /// <param name="name">The election's name.</param>
@@ -70,7 +78,12 @@ public sealed class FakeElection : ILeaderElection
         lock (_lock)
         {
             End(VacancyCause.Resigned);
-            var leadership = new FakeLeadership(this, Current.Term + 1, Current.Key);
+            if (_progress.Task.IsCompleted)
+            {
+                _progress = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            }
+
+            var leadership = new FakeLeadership(this, Current.Term + 1, Current.Key, _progress);
             _leadership = leadership;
             Publish(Current with { Term = leadership.Term, Leader = new LeaderInfo(_member, 1, null, NoLabels), IsSelf = true });
             _granted.SetResult(leadership);
@@ -130,6 +143,20 @@ public sealed class FakeElection : ILeaderElection
         catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
         {
             // The service stopped in response to the cancellation.
+        }
+    }
+
+    /// <summary>
+    /// Waits until the leader calls <see cref="Leadership.ReportProgress"/>. Completes at once if it has done so since the last
+    /// <see cref="Grant"/>. A report from a leadership that is no longer held does not count.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the wait. Give it a timeout, because a service that fails or hangs never reports.</param>
+    /// <exception cref="OperationCanceledException">The token was cancelled before a report.</exception>
+    public Task WaitForProgressAsync(CancellationToken cancellationToken = default)
+    {
+        lock (_lock)
+        {
+            return _progress.Task.WaitAsync(cancellationToken);
         }
     }
 

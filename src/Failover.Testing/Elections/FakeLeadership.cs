@@ -2,7 +2,7 @@ namespace Failover.Testing;
 
 /// <summary>A leadership that a test controls.</summary>
 #pragma warning disable CA1001 // A token source without a timer does not need to be disposed.
-internal sealed class FakeLeadership(ILeaderElection election, long term, ElectionKey? key) : Leadership
+internal sealed class FakeLeadership(ILeaderElection election, long term, ElectionKey? key, TaskCompletionSource progress) : Leadership
 #pragma warning restore CA1001
 {
     private readonly CancellationTokenSource _ended = new();
@@ -21,6 +21,14 @@ internal sealed class FakeLeadership(ILeaderElection election, long term, Electi
     public override CancellationToken Token => _ended.Token;
 
     public override ILeaderElection GetLeaderElection() => election;
+
+    public override void ReportProgress()
+    {
+        if (_isHeld)
+        {
+            progress.TrySetResult();
+        }
+    }
 
     /// <summary>Expires the leadership without cancelling its token, as happens in a paused process.</summary>
     public void Expire() => _isHeld = false;

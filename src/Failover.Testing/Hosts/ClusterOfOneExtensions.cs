@@ -11,6 +11,10 @@ public static class ClusterOfOneExtensions
     /// member becomes the leader shortly after startup and leaves no data behind. Call this in <c>ConfigureTestServices</c> of a
     /// <c>WebApplicationFactory</c>.
     /// </summary>
+    /// <remarks>
+    /// Without this call, the first host in a test process uses the default data directory, so its terms, policies and pauses persist
+    /// between runs. Additional hosts use temporary directories and log event 1406.
+    /// </remarks>
     /// <param name="services">The application's services, after its own registrations.</param>
     /// <returns>The same service collection.</returns>
     /// <example>

@@ -58,6 +58,44 @@ public sealed class FakeElectionTests
         Assert.Equal([(1, "n1"), (1, null), (2, "n3"), (2, null), (3, "n1")], seen);
     }
 
+    [Fact]
+    public async Task A_wait_for_progress_ends_with_the_first_report()
+    {
+        var waiting = _election.WaitForProgressAsync(CancellationToken.None);
+        var leadership = _election.Grant();
+        Assert.False(waiting.IsCompleted);
+
+        leadership.ReportProgress();
+
+        await waiting.SoonAsync();
+    }
+
+    [Fact]
+    public void An_earlier_report_counts_until_the_next_grant()
+    {
+        _election.Grant().ReportProgress();
+        _election.Revoke();
+        Assert.True(_election.WaitForProgressAsync(Cancelled).IsCompletedSuccessfully);
+
+        _election.Grant();
+
+        Assert.False(_election.WaitForProgressAsync(Cancelled).IsCompleted);
+    }
+
+    [Fact]
+    public async Task A_wait_for_progress_ignores_a_former_leader_and_can_be_cancelled()
+    {
+        using var timeout = new CancellationTokenSource();
+        var former = _election.Grant();
+        _election.Grant();
+        former.ReportProgress();
+
+        var waiting = _election.WaitForProgressAsync(timeout.Token);
+        await timeout.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(waiting.SoonAsync);
+    }
+
     private sealed class Counting : LeaderService
     {
         public TaskCompletionSource Started { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -30,6 +30,9 @@ public sealed class ExampleTests
     public Task The_failover_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("DispatcherTests"));
 
     [Fact]
+    public Task The_unit_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("DispatcherUnitTests"));
+
+    [Fact]
     public async Task The_hang_test_of_the_testing_guide_passes()
     {
         try
