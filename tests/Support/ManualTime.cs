@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 
@@ -7,13 +8,18 @@ namespace Failover.TestSupport;
 internal sealed class ManualTime : FakeTimeProvider
 {
     private readonly Channel<StartedTimer> _timers = Channel.CreateUnbounded<StartedTimer>();
+    private readonly ConcurrentQueue<StartedTimer> _created = new();
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         var timer = new StartedTimer(base.CreateTimer(callback, state, dueTime, period), dueTime);
+        _created.Enqueue(timer);
         _timers.Writer.TryWrite(timer);
         return timer;
     }
+
+    /// <summary>Returns whether a timer was created with exactly this due time, and has not been disposed.</summary>
+    public bool HasTimer(TimeSpan dueTime) => _created.Any(timer => timer.DueTime == dueTime && !timer.IsDisposed);
 
     /// <summary>Waits until a timer with exactly this due time is running, and lets it expire.</summary>
     public async Task PassAsync(TimeSpan dueTime)

@@ -17,6 +17,7 @@ internal sealed class AlertService(
     ClusterFeed feed,
     ClusterSettings settings,
     DriverContext driver,
+    HostStart start,
     AlertReceivers receivers,
     AuditSpace auditSpace,
     IOptions<FailoverOptions> options,
@@ -45,9 +46,16 @@ internal sealed class AlertService(
         var certificate = new CertificateAlertWatch();
         var auditFile = new AuditFileAlertWatch();
         var began = time.GetTimestamp();
-        var watching = new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }.RunAsync(stoppingToken);
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
-        await Task.WhenAll([watching, .. running]).ConfigureAwait(false);
+        await Task.WhenAll([WatchAsync(), .. running]).ConfigureAwait(false);
+
+        async Task WatchAsync()
+        {
+            // A member joins only after all hosted services have started. Until then, a missing session is not an outage.
+            await start.Ended.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }
+                .RunAsync(stoppingToken).ConfigureAwait(false);
+        }
 
         Task EvaluateAsync(CancellationToken cancellationToken)
         {
