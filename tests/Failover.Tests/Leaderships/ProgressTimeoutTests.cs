@@ -200,6 +200,18 @@ public sealed class ProgressTimeoutTests
     }
 
     [Fact]
+    public async Task The_timer_of_the_deadline_ends_with_its_term()
+    {
+        await using var harness = Create();
+        harness.ElectWithLongLease(term: 1);
+        await harness.Time.WaitForTimerAsync(Timeout);
+
+        harness.Orders.OnReleaseRequested(1, "handover");
+
+        await Eventually.TrueAsync(() => !harness.Time.HasTimer(Timeout));
+    }
+
+    [Fact]
     public async Task A_report_allocates_nothing()
     {
         await using var harness = Create();

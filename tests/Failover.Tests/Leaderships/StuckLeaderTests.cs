@@ -79,18 +79,36 @@ public sealed class StuckLeaderTests : IAsyncDisposable
         Assert.False(_harness.Driver.HasCalls);
     }
 
-    private async Task BecomeStuckAsync(bool failsFirst = false)
+    [Fact]
+    public async Task A_stuck_service_is_reported_after_an_earlier_one_has_ended()
+    {
+        var firstMayEnd = new TaskCompletionSource();
+        await BecomeStuckAsync(until: firstMayEnd.Task);
+        await PollAfterAsync(StuckServiceTracker.Interval);
+        firstMayEnd.SetResult();
+        Assert.Equal("released orders 1", await _harness.Driver.NextAsync());
+        await _harness.Logs.WaitForAsync(1206);
+        _harness.Time.Advance(StuckServiceTracker.Interval);
+        await Eventually.TrueAsync(() => _harness.Driver.Stuck is []);
+
+        await BecomeStuckAsync(term: 2);
+        await PollAfterAsync(StuckServiceTracker.Interval);
+
+        Assert.Equal(2, Assert.Single(_harness.Driver.Stuck).Service.Term);
+    }
+
+    private async Task BecomeStuckAsync(bool failsFirst = false, long term = 1, Task? until = null)
     {
         var runs = failsFirst ? -1 : 0;
-        _harness.Script.Body = (_, _) => Interlocked.Increment(ref runs) == 0 ? throw new IOException("denied") : _mayEnd.Task;
-        _harness.ElectWithLongLease(term: 1);
+        _harness.Script.Body = (_, _) => Interlocked.Increment(ref runs) == 0 ? throw new IOException("denied") : until ?? _mayEnd.Task;
+        _harness.ElectWithLongLease(term);
         if (failsFirst)
         {
             await _harness.Time.PassAsync(TimeSpan.FromSeconds(1));
         }
 
         await Eventually.TrueAsync(() => runs == 1);
-        _harness.Orders.OnReleaseRequested(1, "handover");
+        _harness.Orders.OnReleaseRequested(term, "handover");
         await _harness.Time.PassAsync(TimeSpan.FromSeconds(30));
         await _harness.Time.WaitForTimerAsync(StuckServiceTracker.Interval);
     }

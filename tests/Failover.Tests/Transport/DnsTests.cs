@@ -56,6 +56,19 @@ public sealed class DnsTests
     }
 
     [Fact]
+    public async Task No_second_lookup_starts_while_one_is_pending()
+    {
+        var cache = CreateCache();
+        var pending = cache.RefreshAsync(Name);
+
+        _clock.Advance(DnsCache.TimeToLive);
+
+        Assert.Same(pending, cache.RefreshAsync(Name));
+        _lookup.SetResult([One]);
+        await pending.SoonAsync();
+    }
+
+    [Fact]
     public async Task An_unknown_name_is_reported()
     {
         _lookup.SetException(new SocketException((int)SocketError.HostNotFound));

@@ -118,6 +118,25 @@ public sealed class SqlFenceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_lease_that_expires_during_the_update_of_the_fence_is_rejected()
+    {
+        var database = await OpenAsync("sqlite");
+        var election = new FakeElection("prices");
+        var leadership = election.Grant();
+        await EnterAsync(database, leadership);
+        await ExecuteAsync(database, "CREATE TRIGGER expiry AFTER UPDATE ON fence BEGIN SELECT expire_lease(); END");
+        await using var connection = (SqliteConnection)await database.OpenConnectionAsync(Cancelled);
+        connection.CreateFunction("expire_lease", () =>
+        {
+            election.Lapse();
+            return 0;
+        });
+        await using var transaction = await connection.BeginTransactionAsync(Cancelled);
+
+        await Assert.ThrowsAsync<LeadershipLostException>(() => SqlFence.EnterAsync(transaction, leadership, Cancelled));
+    }
+
+    [Fact]
     public async Task A_leader_that_is_refused_is_told_of_copied_databases()
     {
         var database = await OpenAsync("sqlite");

@@ -132,13 +132,15 @@ public sealed class TlsTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Optional_TLS_falls_back_to_plain_only_if_the_peer_ends_the_handshake(bool isEndedByPeer)
+    [InlineData(TlsMode.Optional, true, false)]
+    [InlineData(TlsMode.Optional, false, true)]
+    [InlineData(TlsMode.Required, true, true)]
+    public async Task TLS_falls_back_to_plain_only_if_it_is_optional_and_the_peer_ends_the_handshake(
+        TlsMode mode, bool isEndedByPeer, bool staysEncrypted)
     {
         await using var cluster = new PortCluster();
         var credentials = CredentialsFor("a");
-        var security = new TlsConnections(new MemberNames("test", cluster.Addresses), TlsMode.Optional, () => credentials);
+        var security = new TlsConnections(new MemberNames("test", cluster.Addresses), mode, () => credentials);
         var (_, a, b) = await MemoryPair.ConnectAsync();
         await using var secured = security.SecureOutbound(a, "b", cluster.Addresses["b"]);
 
@@ -147,7 +149,7 @@ public sealed class TlsTests
 
         var next = await MemoryPair.ConnectAsync();
         await using var second = security.SecureOutbound(next.A, "b", cluster.Addresses["b"]);
-        Assert.Equal(!isEndedByPeer, second is TlsConnection);
+        Assert.Equal(staysEncrypted, second is TlsConnection);
     }
 
     [Fact]
