@@ -45,6 +45,10 @@ public interface ILeaderElection
     /// Streams the election's state: first the current snapshot, then one for each change, in order. If the reader falls more than 1,024
     /// changes behind, the stream throws an <see cref="InvalidOperationException"/>; call this method again to resume.
     /// </summary>
+    /// <remarks>
+    /// A change is a new leader or a vacancy, so pausing promotions does not produce a snapshot. A watch that starts with the host first
+    /// yields term 0 and no leader, even while another member leads.
+    /// </remarks>
     /// <param name="cancellationToken">Cancels the stream.</param>
     IAsyncEnumerable<ElectionSnapshot> WatchAsync(CancellationToken cancellationToken = default);
 

@@ -11,6 +11,6 @@ public sealed record LiveMember(string Name, long Incarnation, string? Address, 
     public bool IsVoter { get; init; }
 
     /// <summary>Whether the member is healthy and not drained.</summary>
-    /// <remarks>It does not mean that the member runs your application: <c>failover serve</c> is also listed as available.</remarks>
+    /// <remarks>A dedicated voter is also available, although it runs no application. Select workers by <see cref="Labels"/>.</remarks>
     public bool IsAvailable { get; init; } = true;
 }

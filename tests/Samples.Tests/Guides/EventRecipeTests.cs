@@ -1,3 +1,7 @@
+using Failover;
+using Failover.Operations;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
@@ -5,7 +9,24 @@ namespace Samples.Tests.Guides;
 /// <summary>The examples of <c>docs/guides/leadership-events.md</c>, in an existing application.</summary>
 public sealed class EventRecipeTests
 {
-    private static readonly DocsPage Page = new("docs/guides/leadership-events.md");
+    /// <summary>The part of the assigner's example that the reader supplies.</summary>
+    private const string Assignments =
+        """
+        builder.Services.AddSingleton<IAssignments, LoggedAssignments>();
+
+        sealed class LoggedAssignments(ILogger<LoggedAssignments> logger) : IAssignments
+        {
+            public Task DistributeAsync(string[] workers, Leadership leadership, CancellationToken cancellationToken)
+            {
+                logger.LogInformation("Workers: {Workers}", string.Join(", ", workers));
+                return Task.CompletedTask;
+            }
+        }
+        """;
+
+    private static readonly DocsPage Page = new(
+        "docs/guides/leadership-events.md",
+        edit: code => code.Replace("sealed class Assigner", $"{Assignments}\nsealed class Assigner", StringComparison.Ordinal));
 
     [Fact]
     public async Task The_handler_logs_all_three_events()
@@ -33,4 +54,36 @@ public sealed class EventRecipeTests
         await ExistingApplication.AssertUnchangedAsync(member);
         Assert.Empty(member.Logged("Leader: a"));
     }
+
+    [Fact]
+    public async Task The_assigner_selects_the_available_workers_but_not_a_dedicated_voter()
+    {
+        var buildWorker = Page.LoadApplication("AddLeaderService<Assigner>");
+        await using var cluster = new RecipeCluster(
+            builder => builder.Configuration["Failover:Member"] == "a" ? BuildDedicatedVoter(builder) : buildWorker(builder));
+        await cluster.StartVoterAsync();
+        var leader = await cluster.JoinAsync("b");
+        await WaitForWorkersAsync(leader, "b");
+        Assert.Contains(leader.Get<IFailoverCluster>().Members, member => member is { Name: "a", IsAvailable: true });
+
+        var successor = await cluster.JoinAsync("c");
+        await cluster.JoinAsync("d");
+        await WaitForWorkersAsync(leader, "b, c, d");
+
+        var drain = new OperatorCommand.DrainMember("d", new OperatorNote("ann", "maintenance", "drain-d"));
+        await leader.Get<IFailoverOperations>().ExecuteAsync(drain, TestContext.Current.CancellationToken);
+        await WaitForWorkersAsync(leader, "b, c");
+
+        await leader.Application.StopAsync(TestContext.Current.CancellationToken);
+        await WaitForWorkersAsync(successor, "c");
+    }
+
+    private static WebApplication BuildDedicatedVoter(WebApplicationBuilder builder)
+    {
+        builder.Services.AddFailover(builder.Configuration.GetSection("Failover"));
+        return builder.Build();
+    }
+
+    private static Task WaitForWorkersAsync(RecipeMember leader, string workers) => Eventually.TrueAsync(
+        () => leader.Logged("Workers: ").LastOrDefault() == $"Workers: {workers}", () => string.Join("; ", leader.Logged("Workers: ")));
 }

@@ -88,6 +88,9 @@ internal sealed class RecipeCluster(Func<WebApplicationBuilder, WebApplication> 
     public Task<RecipeMember> StartVoterAsync() =>
         StartAsync("a", clock: null, $"--Failover:Members:a=127.0.0.1:{_port.Number}", $"--Failover:DataDirectory={_data.FullName}");
 
+    /// <summary>Starts a non-voting member after <see cref="StartVoterAsync"/>.</summary>
+    public Task<RecipeMember> JoinAsync(string name) => StartAsync(name, clock: null, $"--Failover:Join=127.0.0.1:{_port.Number}");
+
     /// <summary>Stops the voter last, because b needs it to end its session.</summary>
     public async ValueTask DisposeAsync()
     {
