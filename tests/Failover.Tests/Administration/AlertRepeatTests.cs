@@ -126,6 +126,48 @@ public sealed class AlertRepeatTests : IAlertReceiver, IAsyncDisposable
         await RespondAsync(Request, null);
     }
 
+    [Fact]
+    public async Task An_alert_that_fails_transiently_blocks_the_queue_only_until_the_limit()
+    {
+        var delay = AlertDelivery.Limit + TimeSpan.FromSeconds(1);
+        _delivery.Post(Request);
+        await _attempts.Reader.ReadAsync(_stopping.Token).SoonAsync();
+        _responses.Writer.TryWrite(new AlertProblem("it returned HTTP 503", RetryAfter: delay));
+
+        await _time.PassAsync(delay);
+        await RespondAsync(Request, new AlertProblem("it returned HTTP 503"));
+
+        await AssertIdleAsync();
+    }
+
+    [Fact]
+    public async Task Retry_After_delays_a_repeat_by_at_most_an_hour()
+    {
+        await PostAsync(Request, NotFound with { RetryAfter = TimeSpan.FromDays(1) });
+
+        Pass(minutes: 60);
+
+        await RespondAsync(Request, null);
+    }
+
+    [Fact]
+    public async Task Alerts_are_repeated_one_at_a_time_and_oldest_first()
+    {
+        var later = Request with { Id = "request-8" };
+        await PostAsync(Request, NotFound);
+        Pass(minutes: 1);
+        await PostAsync(later, NotFound);
+
+        Pass(minutes: 3);
+        await _attempts.Reader.WaitToReadAsync(_stopping.Token).SoonAsync();
+        Pass(minutes: 0);
+        await RespondAsync(Request, null);
+        await AssertIdleAsync();
+
+        Pass(minutes: 0);
+        await RespondAsync(later, null);
+    }
+
     Task<AlertProblem?> IAlertReceiver.CheckAsync(CancellationToken cancellationToken) => Task.FromResult<AlertProblem?>(null);
 
     async Task<AlertProblem?> IAlertReceiver.SendAsync(Alert alert, CancellationToken cancellationToken)

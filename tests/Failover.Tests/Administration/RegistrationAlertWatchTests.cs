@@ -43,6 +43,27 @@ public sealed class RegistrationAlertWatchTests
         Assert.Equal(sent, Evaluate(change + 2, "n1", "w1").Count);
     }
 
+    [Fact]
+    public void Two_short_absences_do_not_resolve_the_alert()
+    {
+        Assert.Empty(Evaluate(0, "n1", "w1"));
+        Assert.Single(Evaluate(30, "n1", "w1"));
+
+        Assert.Empty(Evaluate(40, "n1"));
+        Assert.Empty(Evaluate(41, "n1", "w1"));
+        Assert.Empty(Evaluate(100, "n1"));
+    }
+
+    [Fact]
+    public void The_sender_resolves_its_alert_after_a_change_of_coordinator()
+    {
+        Assert.Empty(Evaluate(0, "n1", "w1"));
+        var alert = Assert.Single(Evaluate(30, "n1", "w1"));
+
+        Assert.Empty(Evaluate(40, "n2"));
+        Assert.Equal([alert.Id], Assert.Single(Evaluate(50, "n2")).Ends);
+    }
+
     private IReadOnlyList<Alert> Evaluate(int seconds, string coordinator, params string[] rejected) => _watch.Evaluate(
         new ClusterStatus
         {

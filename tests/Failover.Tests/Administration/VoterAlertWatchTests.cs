@@ -48,6 +48,14 @@ public sealed class VoterAlertWatchTests
     }
 
     [Fact]
+    public void A_new_coordinator_sends_the_alert_that_its_predecessor_may_have_missed()
+    {
+        Assert.Empty(Evaluate(0, coordinator: "n2"));
+        Assert.Empty(Evaluate(30, coordinator: "n2"));
+        Assert.Equal(Alert.VoterDown, Assert.Single(Evaluate(31)).Event);
+    }
+
+    [Fact]
     public void The_sender_resolves_its_alert_after_a_lost_majority_and_a_change_of_coordinator()
     {
         Assert.Empty(Evaluate(0));
