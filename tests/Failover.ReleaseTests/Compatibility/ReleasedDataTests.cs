@@ -25,6 +25,7 @@ public sealed class ReleasedDataTests
     [InlineData("b1e364c4", "n1", "n2", "n3")]
     [InlineData("a21f9a1b", "n1", "n2", "n3")]
     [InlineData("f673af52", "n1", "n2", "n3")]
+    [InlineData("f6bd6701", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -73,6 +74,7 @@ public sealed class ReleasedDataTests
     [InlineData("b1e364c4")]
     [InlineData("a21f9a1b")]
     [InlineData("f673af52")]
+    [InlineData("f6bd6701")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
