@@ -23,6 +23,26 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
+    public async Task The_page_shows_its_elections_without_the_functions_that_Safari_16_lacks()
+    {
+        var leader = await _cluster.LeaderAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.Page.AddInitScriptAsync("""
+            delete URL.canParse;
+            delete URL.parse;
+            delete AbortSignal.any;
+            delete Object.groupBy;
+            delete Map.groupBy;
+            delete Promise.withResolvers;
+            """);
+
+        await view.GoAsync(_cluster.Address("n1"));
+
+        await Expect(view.Role(AriaRole.Article, "Election dispatcher")).ToContainTextAsync($"{leader} leads");
+        view.AssertClean();
+    }
+
+    [Fact]
     public async Task The_page_is_complete_at_each_width_and_theme_and_makes_no_external_requests()
     {
         var leader = await _cluster.LeaderAsync();

@@ -40,8 +40,13 @@ const portOf = url => url.port || (url.protocol === 'https:' ? '443' : '80');
 
 /** An advertised address, if a browser can go there. */
 function baseOf(address) {
-  const url = address && URL.canParse(address) ? new URL(address) : null;
-  return url && (url.protocol === 'http:' || url.protocol === 'https:') && !url.username && !url.password ? url : null;
+  // Safari 16 has no URL.canParse.
+  try {
+    const url = new URL(address);
+    return (url.protocol === 'http:' || url.protocol === 'https:') && !url.username && !url.password ? url : null;
+  } catch {
+    return null;
+  }
 }
 
 /** The page's path below its member's address: the same at the others. */
