@@ -1,4 +1,5 @@
-// Finds text on the lesson's page that overlaps other text or a plot, or that is cut off. Returns one sentence per problem.
+// Finds text on the lesson's page that overlaps other text or a plot, or that is cut off, and drawings outside their cards.
+// Returns one sentence per problem.
 () => {
   const TOLERANCE = 1;
   const problems = [];
@@ -24,7 +25,7 @@
   // Only a narrow screen may scroll, and only vertically.
   const isNarrow = innerWidth <= 800 || (innerWidth <= 1000 && innerHeight <= 600);
   const screen = { left: 0, right: innerWidth, top: isNarrow ? -Infinity : 0, bottom: isNarrow ? Infinity : innerHeight };
-  const curves = [...document.querySelectorAll('.plot .area')].filter(isShown).map(curve => curve.getBoundingClientRect());
+  const curves = [...document.querySelectorAll('.plot .area, .answers svg')].filter(isShown).map(curve => curve.getBoundingClientRect());
   lines.forEach((line, index) => {
     for (const other of lines.slice(index + 1))
       if (other.node !== line.node && overlap(line, other)) problems.push(`"${line.text}" overlaps "${other.text}"`);
@@ -34,6 +35,10 @@
       if (parent.matches('svg, button, th, td, section, article')) boxes.push(parent.getBoundingClientRect());
     if (!boxes.every(box => contains(box, line))) problems.push(`"${line.text}" is cut off`);
   });
+  for (const drawing of [...document.querySelectorAll('.lane svg, .answers svg, .scene svg')].filter(isShown)) {
+    const card = drawing.closest('.lane, .answers, .scene');
+    if (!contains(card.getBoundingClientRect(), drawing.getBoundingClientRect())) problems.push(`a drawing overflows "${card.className}"`);
+  }
   if (!lines.length) problems.push('there is no text');
   return problems;
 }
