@@ -14,6 +14,9 @@ internal sealed class Classroom
     /// <summary>Larger than any class. The limit exists because each phone holds a connection.</summary>
     public const int MaxPhones = 300;
 
+    /// <summary>A phone opens a new connection whenever it wakes, and the server may not have noticed that the old ones are dead.</summary>
+    public const int MaxConnectionsPerPhone = 3;
+
     /// <summary>The limit per address and minute. It allows for typos but is too low to guess the code during a lesson.</summary>
     private const int MaxWrongCodes = 10;
 
@@ -21,7 +24,7 @@ internal sealed class Classroom
 
     private readonly Lock _lock = new();
     private readonly HashSet<string> _phones = [];
-    private readonly Dictionary<string, int> _connections = [];
+    private readonly Dictionary<string, List<Connection>> _connections = [];
     private readonly Dictionary<Ballot, Dictionary<string, Vote>> _votes = [];
     private readonly HashSet<Ballot> _executed = [];
     private readonly Dictionary<IPAddress, int> _wrongCodes = [];
@@ -80,20 +83,35 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>
-    /// Counts a phone as connected until the result is disposed. Returns null if it has not joined or has too many connections.
-    /// </summary>
-    public IDisposable? Enter(string phone)
+    /// <summary>Counts a phone as connected until the result is disposed. Returns null if it has not joined.</summary>
+    /// <param name="phone">The phone's secret.</param>
+    /// <param name="abort">
+    /// Ends this connection if it is the oldest of too many. It is called under the lock, and so never after the result is disposed.
+    /// </param>
+    public IDisposable? Enter(string phone, Action abort)
     {
         lock (_lock)
         {
-            if (!_phones.Contains(phone) || _connections.GetValueOrDefault(phone) > 2)
+            if (!_phones.Contains(phone))
             {
                 return null;
             }
 
-            _connections[phone] = _connections.GetValueOrDefault(phone) + 1;
-            return new Connection(() => Leave(phone));
+            if (!_connections.TryGetValue(phone, out var connections))
+            {
+                _connections[phone] = connections = [];
+            }
+
+            var connection = new Connection(this, phone, abort);
+            connections.Add(connection);
+            if (connections.Count > MaxConnectionsPerPhone)
+            {
+                var oldest = connections[0];
+                connections.RemoveAt(0);
+                oldest.Abort();
+            }
+
+            return connection;
         }
     }
 
@@ -220,21 +238,21 @@ internal sealed class Classroom
         }
     }
 
-    private void Leave(string phone)
+    private void Leave(string phone, Connection connection)
     {
         lock (_lock)
         {
-            if (--_connections[phone] == 0)
+            if (_connections.TryGetValue(phone, out var connections) && connections.Remove(connection) && connections.Count == 0)
             {
                 _connections.Remove(phone);
             }
         }
     }
 
-    private sealed class Connection(Action leave) : IDisposable
+    private sealed class Connection(Classroom classroom, string phone, Action abort) : IDisposable
     {
-        private Action? _leave = leave;
+        public void Abort() => abort();
 
-        public void Dispose() => Interlocked.Exchange(ref _leave, null)?.Invoke();
+        public void Dispose() => classroom.Leave(phone, this);
     }
 }

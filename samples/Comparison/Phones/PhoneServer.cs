@@ -28,7 +28,7 @@ internal static class PhoneServer
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "phone.html", "text/html; charset=utf-8");
         app.MapPageFile("/phone.css", "phone.css", "text/css; charset=utf-8");
-        app.MapScripts("phone", "predict", "words", "evidence", "accessibility");
+        app.MapScripts("phone", "predict", "stream", "words", "evidence", "accessibility");
         app.MapPost("/join", (JoinRequest call, HttpContext context) =>
         {
             var (phone, error) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);
@@ -131,7 +131,7 @@ internal static class PhoneServer
     private static async Task StreamAsync(
         HttpContext context, StateFeed feed, Classroom classroom, string phone, CancellationToken stopping)
     {
-        using var connection = classroom.Enter(phone);
+        using var connection = classroom.Enter(phone, context.Abort);
         if (connection is null)
         {
             // Status 204 stops the browser's EventSource from reconnecting.

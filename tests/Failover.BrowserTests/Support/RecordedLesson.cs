@@ -18,6 +18,9 @@ internal static class RecordedLesson
     /// <summary>If set, names the directory to which <see cref="Save"/> writes a new recording.</summary>
     private const string DirectoryVariable = "FAILOVER_TEST_RECORDINGS";
 
+    private static readonly string FakeStream =
+        new StreamReader(typeof(RecordedLesson).Assembly.GetManifestResourceStream("fake-stream.js")!).ReadToEnd();
+
     /// <summary>Returns the projector's snapshots, by name and in order. The property <c>phone</c> of each has a phone's state.</summary>
     public static JsonObject Load()
     {
@@ -53,8 +56,7 @@ internal static class RecordedLesson
     /// <summary>Opens one of the lesson's pages, with an event stream that delivers only what <see cref="ShowAsync"/> sends.</summary>
     public static async Task OpenAsync(IPage page, string file = "index.html")
     {
-        await page.AddInitScriptAsync(
-            "window.EventSource = class { constructor() { window.source = this; } }; sessionStorage.setItem('phone', 'joined');");
+        await page.AddInitScriptAsync(FakeStream);
         await page.RouteAsync("**/*", route => route.FulfillAsync(Respond(new Uri(route.Request.Url).AbsolutePath[1..])));
         await page.GotoAsync($"{Address}/{file}");
         await page.WaitForFunctionAsync("() => !!window.source?.onmessage");

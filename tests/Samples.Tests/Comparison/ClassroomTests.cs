@@ -19,7 +19,7 @@ public sealed class ClassroomTests
     public void A_majority_of_the_connected_phones_decides_with_one_vote_each()
     {
         var phones = Enumerable.Range(0, 4).Select(_ => Join()).ToArray();
-        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        var visits = phones.Select(Enter).ToArray();
         Assert.Equal(4, _classroom.Present);
 
         Assert.True(Vote(phones[0], true));
@@ -41,7 +41,7 @@ public sealed class ClassroomTests
     public void Equal_votes_are_a_tie_once_every_phone_has_voted()
     {
         var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
-        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        var visits = phones.Select(Enter).ToArray();
         Assert.False(_classroom.Count(Question).IsTie);
 
         Vote(phones[0], true);
@@ -56,7 +56,7 @@ public sealed class ClassroomTests
     public void A_phone_that_leaves_counts_only_if_it_has_voted()
     {
         var phones = Enumerable.Range(0, 2).Select(_ => Join()).ToArray();
-        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        var visits = phones.Select(Enter).ToArray();
         Vote(phones[0], true);
 
         visits[0].Dispose();
@@ -64,6 +64,28 @@ public sealed class ClassroomTests
 
         visits[1].Dispose();
         Assert.True(_classroom.Count(Question).Decision);
+    }
+
+    [Fact]
+    public void A_phone_with_too_many_connections_loses_the_oldest_and_remains_one_voter()
+    {
+        var (awake, sleepy) = (Join(), Join());
+        using var other = Enter(awake);
+        Vote(awake, true);
+        List<int> aborted = [];
+
+        var connections = Enumerable.Range(0, Classroom.MaxConnectionsPerPhone + 2)
+            .Select(index => _classroom.Enter(sleepy, abort: () => aborted.Add(index))!)
+            .ToArray();
+
+        Assert.Equal([0, 1], aborted);
+        foreach (var connection in connections)
+        {
+            Assert.Equal(new Tally(Approve: 1, Reject: 0, Wait: 0, Voters: 2), _classroom.Count(Question));
+            connection.Dispose();
+        }
+
+        Assert.Equal(1, _classroom.Present);
     }
 
     [Fact]
@@ -99,7 +121,7 @@ public sealed class ClassroomTests
     public void Without_the_code_a_phone_can_do_nothing()
     {
         Assert.False(Vote("somebody", true));
-        Assert.Null(_classroom.Enter("somebody"));
+        Assert.Null(_classroom.Enter("somebody", abort: () => { }));
         for (var attempt = 0; attempt < 10; attempt++)
         {
             Assert.Equal((null, "That is not the code on the projector."), _classroom.Join("no code", Here));
@@ -129,6 +151,8 @@ public sealed class ClassroomTests
     }
 
     private string Join() => _classroom.Join(_classroom.Code, Here).Phone!;
+
+    private IDisposable Enter(string phone) => _classroom.Enter(phone, abort: () => Assert.Fail("The connection was aborted."))!;
 
     private bool Vote(string phone, bool approves) => Vote(phone, approves ? Choice.Approve : Choice.Reject);
 

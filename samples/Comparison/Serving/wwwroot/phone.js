@@ -2,6 +2,7 @@
 import { announce, keepFocus } from './accessibility.js';
 import { evidenceOf, questionOf, summaryOf } from './evidence.js';
 import { showPrediction } from './predict.js';
+import { subscribe } from './stream.js';
 import { $, count, describeTally, group, make, post, replace, say, seconds } from './words.js';
 
 const KEY = 'phone';
@@ -89,32 +90,32 @@ function show({ lesson, own: answers }, phone) {
   }
 }
 
+/** The server was restarted, and has a new code. */
+function showJoinForm() {
+  sessionStorage.removeItem(KEY);
+  questions.clear();
+  $('questions').replaceChildren();
+  replace($('outcomes'), []);
+  showPrediction(null);
+  announce([]);
+  $('join').hidden = false;
+  $('code').focus();
+  say($('state'), 'Join again with the code on the projector.');
+}
+
 function listen(phone) {
   keepFocus($('heading'), () => { $('join').hidden = true; });
-  const events = new EventSource(`events?phone=${encodeURIComponent(phone)}`);
-  events.onmessage = message => {
-    const state = JSON.parse(message.data);
-    keepFocus($('heading'), () => show(state, phone));
-    announce(announcementsOf(state));
-  };
-  events.onerror = () => {
-    say($('present'), '');
-    if (events.readyState !== EventSource.CLOSED) {
+  subscribe(`events?phone=${encodeURIComponent(phone)}`, {
+    onState(state) {
+      keepFocus($('heading'), () => show(state, phone));
+      announce(announcementsOf(state));
+    },
+    onLost() {
+      say($('present'), '');
       say($('state'), 'The lesson’s server does not respond. Reconnecting …');
-      return;
-    }
-
-    // The server was restarted, and has a new code.
-    sessionStorage.removeItem(KEY);
-    questions.clear();
-    $('questions').replaceChildren();
-    replace($('outcomes'), []);
-    showPrediction(null);
-    announce([]);
-    $('join').hidden = false;
-    $('code').focus();
-    say($('state'), 'Join again with the code on the projector.');
-  };
+    },
+    onRejected: showJoinForm,
+  });
 }
 
 $('join').addEventListener('submit', join);
