@@ -3,15 +3,20 @@
 
 KUBERNETES_VERSION=1.34.3
 
-install_tools() {
-  local package missing=() unpacked=(containerd runc docker.io tini)
-  for package in iproute2 iptables jq gcc libc6-dev openssl curl procps python3 rsync systemd; do
+install_packages() {
+  local package missing=()
+  for package; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
   done
   if [ "${#missing[@]}" -gt 0 ]; then
     apt-get update -qq
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
   fi
+}
+
+install_tools() {
+  local package unpacked=(containerd runc docker.io tini)
+  install_packages iproute2 iptables jq gcc libc6-dev openssl curl procps python3 rsync systemd
 
   [ ! -e "$TOOLS/installed" ] || return 0
   command -v micromamba >/dev/null || fail "Install micromamba, which downloads Kubernetes from conda-forge."
