@@ -33,7 +33,7 @@ public sealed class HostExitTests : IDisposable
     [Fact]
     public async Task A_process_with_a_stuck_service_ends_although_its_standard_error_is_a_full_pipe()
     {
-        Requires.Linux("freezing a process with the kill command");
+        Requires.Linux("freezing a process with SIGSTOP");
         var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", [Child, .. Settings])
         {
             RedirectStandardOutput = true,
@@ -72,7 +72,8 @@ public sealed class HostExitTests : IDisposable
 
     private static async Task SignalAsync(string signal, int process)
     {
-        using var kill = Process.Start("kill", [$"-{signal}", $"{process}"]);
+        // Use the shell's built-in command, because minimal images have no kill executable.
+        using var kill = Process.Start("sh", ["-c", $"kill -{signal} {process}"]);
         await kill.WaitForExitAsync();
     }
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 
 namespace Samples.Tests.TaskDispatch;
 
@@ -81,7 +80,8 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     private async Task SignalAsync(string signal)
     {
-        using var kill = Process.Start("kill", [signal, _process.Id.ToString(CultureInfo.InvariantCulture)]);
+        // Use the shell's built-in command, because minimal images have no kill executable.
+        using var kill = Process.Start("sh", ["-c", $"kill {signal} {_process.Id}"]);
         await kill.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(0, kill.ExitCode);
     }
