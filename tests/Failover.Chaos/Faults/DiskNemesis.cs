@@ -101,7 +101,7 @@ internal sealed class DiskNemesis : INemesis
 
         foreach (var mount in _mounts)
         {
-            await Shell.TryAsync($"umount -l {mount}");
+            await Shell.TryAsync(["umount", "-l", mount]);
         }
 
         _ports.ForEach(port => port.Dispose());
@@ -120,7 +120,8 @@ internal sealed class DiskNemesis : INemesis
         {
             if (mount[0].StartsWith($"{MountPrefix}-", StringComparison.Ordinal) && !Directory.Exists($"/proc/{mount[0].Split('-')[^1]}"))
             {
-                await Shell.TryAsync($"umount -l {mount[1]}");
+                // The kernel escapes the spaces in a mount point.
+                await Shell.TryAsync(["umount", "-l", mount[1].Replace(@"\040", " ", StringComparison.Ordinal)]);
             }
         }
     }
@@ -135,7 +136,7 @@ internal sealed class DiskNemesis : INemesis
             Directory.CreateDirectory(disk);
             if (CanMount)
             {
-                await Shell.RunAsync($"mount -t tmpfs -o {MountOptions} {MountPrefix}-{Environment.ProcessId} {disk}");
+                await Shell.RunAsync(["mount", "-t", "tmpfs", "-o", MountOptions, $"{MountPrefix}-{Environment.ProcessId}", disk]);
                 _mounts.Add(disk);
             }
 

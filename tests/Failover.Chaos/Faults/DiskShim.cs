@@ -17,11 +17,14 @@ internal sealed class DiskShim : IDisposable
         File.WriteAllBytes(control, new byte[ControlBytes]);
         _file = MemoryMappedFile.CreateFromFile(control, FileMode.Open, mapName: null, ControlBytes);
         _control = _file.CreateViewAccessor(0, ControlBytes);
+        var searchPath = Environment.GetEnvironmentVariable("LD_LIBRARY_PATH");
         Surroundings = new ProcessSurroundings
         {
             Environment = new Dictionary<string, string>
             {
-                ["LD_PRELOAD"] = library,
+                // The loader splits LD_PRELOAD at spaces, but not LD_LIBRARY_PATH.
+                ["LD_PRELOAD"] = Path.GetFileName(library),
+                ["LD_LIBRARY_PATH"] = $"{Path.GetDirectoryName(library)}:{searchPath}".TrimEnd(':'),
                 ["FAILOVER_SHIM_CONTROL"] = control,
                 ["FAILOVER_SHIM_DIRECTORY"] = directory,
             },
@@ -40,8 +43,9 @@ internal sealed class DiskShim : IDisposable
 
     public static async Task<string> CompileAsync(string directory)
     {
+        var source = Path.Combine(AppContext.BaseDirectory, "disk-shim.c");
         var library = Path.Combine(directory, "disk-shim.so");
-        await Shell.RunAsync($"cc -O2 -shared -fPIC -o {library} {Path.Combine(AppContext.BaseDirectory, "disk-shim.c")} -ldl");
+        await Shell.RunAsync(["cc", "-O2", "-shared", "-fPIC", "-o", library, source, "-ldl"]);
         return library;
     }
 

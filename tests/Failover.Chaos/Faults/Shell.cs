@@ -6,20 +6,25 @@ namespace Failover.Chaos.Faults;
 /// <summary>Runs operating system commands.</summary>
 internal static class Shell
 {
-    /// <summary>Runs a command. If it fails, throws <see cref="InvalidOperationException"/> with its output.</summary>
-    public static async Task RunAsync(string command, string? input = null)
+    /// <summary>Splits the command at its spaces, so it must not contain a path.</summary>
+    public static Task RunAsync(string command, string? input = null) => RunAsync(command.Split(' '), input);
+
+    /// <summary>Runs a command. If it fails, throws <see cref="ShellException"/> with its output.</summary>
+    public static async Task RunAsync(string[] words, string? input = null)
     {
-        var (code, text) = await TryAsync(command, input);
+        var (code, text) = await TryAsync(words, input);
         if (code != 0)
         {
-            throw new InvalidOperationException($"'{command}' failed with {code}: {text}");
+            throw new ShellException($"'{string.Join(' ', words)}' failed with {code}: {text}");
         }
     }
 
+    /// <summary>Splits the command at its spaces, so it must not contain a path.</summary>
+    public static Task<(int Code, string Text)> TryAsync(string command) => TryAsync(command.Split(' '));
+
     /// <summary>Runs a command, and returns its exit code and output.</summary>
-    public static async Task<(int Code, string Text)> TryAsync(string command, string? input = null)
+    public static async Task<(int Code, string Text)> TryAsync(string[] words, string? input = null)
     {
-        var words = command.Split(' ');
         var start = new ProcessStartInfo(words[0], words[1..])
         {
             RedirectStandardInput = true,
