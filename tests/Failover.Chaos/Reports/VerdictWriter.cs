@@ -5,6 +5,16 @@ internal static class VerdictWriter
 {
     public static void Write(Summary summary, string? reportPath, TextWriter output)
     {
+        if (summary.Checks.Count > 0)
+        {
+            WriteStatistics(summary, reportPath, output);
+        }
+
+        output.WriteLine(Verdict(summary));
+    }
+
+    private static void WriteStatistics(Summary summary, string? reportPath, TextWriter output)
+    {
         output.WriteLine();
         output.WriteLine($"Faults: {summary.Faults} in {summary.Minutes:F1} minutes. Failovers: {summary.Failovers}.");
         if (summary.Kinds is [{ MedianVacancyMilliseconds: { } median, LongestVacancyMilliseconds: { } longest }])
@@ -31,7 +41,6 @@ internal static class VerdictWriter
         }
 
         output.WriteLine();
-        output.WriteLine(Verdict(summary));
     }
 
     /// <summary>Quotes only the first problem, because the rounds have already printed each one in full.</summary>

@@ -27,7 +27,9 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
     /// <summary>The number of rounds that a harness error aborted.</summary>
     public int TestFaults => _rounds.Count(round => round.TestFault is not null);
 
-    /// <summary>Runs rounds until the time is up or, by default, until the first violation. Skips groups that cannot run here.</summary>
+    /// <summary>
+    /// Runs rounds until the time is up, a fault cannot be set up or, by default, a violation occurs. Skips groups that cannot run here.
+    /// </summary>
     public async Task RunAsync(TimeSpan length, IReadOnlyList<FaultGroup> groups, bool continueAfterViolation = false)
     {
         FaultGroup[] possible = [.. groups.Where(group => Nemeses.SkipReason(group) is null)];
@@ -49,6 +51,17 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
                 await afterRound(this);
             }
 
+            if (result.IsSetupFailure)
+            {
+                // The verdict prints the message, unless it has another problem to quote.
+                if (TestFaults > 1 || _rounds.Any(round => round.Violations.Count > 0))
+                {
+                    log($"  HARNESS ERROR {result.TestFault}");
+                }
+
+                return;
+            }
+
             if (result.Violations.Count > 0 && !continueAfterViolation)
             {
                 return;
@@ -64,15 +77,20 @@ internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task
 
     private async Task<RoundResult> RunRoundAsync(RoundSettings settings)
     {
+        var round = new Round(settings, log);
         try
         {
-            return await new Round(settings, log).RunAsync();
+            return await round.RunAsync();
+        }
+        catch (Exception error) when (!round.IsSetUp)
+        {
+            return RoundResult.OfTestFault(settings, Round.DescribeSetupFailure(error)) with { IsSetupFailure = true };
         }
         catch (Exception error)
         {
-            // The round failed before any check, for example because namespaces could not be created.
+            // The checks or the cleanup failed, so the round has no other result.
             log($"  HARNESS ERROR {error}");
-            return RoundResult.OfTestFault(settings, error);
+            return RoundResult.OfTestFault(settings, $"{error}");
         }
     }
 }

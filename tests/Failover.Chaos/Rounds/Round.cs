@@ -20,12 +20,19 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
     private readonly List<string> _violations = [];
     private long _settled;
 
+    /// <summary>False until the members' environment exists, and after a command that sets up a fault has failed.</summary>
+    public bool IsSetUp { get; private set; }
+
+    public static string DescribeSetupFailure(Exception error) =>
+        $"Cannot set up the faults: {error.Message.Trim().ReplaceLineEndings(" ")}";
+
     public async Task<RoundResult> RunAsync()
     {
         var random = new Random(settings.Seed);
         var size = settings.OnlyFault is null ? Sizes[random.Next(Sizes.Length)] : Sizes.Min();
         await using var nemesis = await (settings.Also is [] ? Nemeses.CreateAsync(settings, size, random) : MixedNemesis.CreateAsync(settings, size, random));
         await using var arena = new Arena(nemesis.Place, size, settings, [.. nemesis.Settings]);
+        IsSetUp = true;
         log(Heading(size, nemesis));
         var began = BootClock.NowNanoseconds;
         string? testFault = null;
@@ -33,6 +40,11 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
         {
             await arena.StartAsync();
             await InjectFaultsAsync(arena, nemesis, BootClock.NowNanoseconds);
+        }
+        catch (ShellException error)
+        {
+            IsSetUp = false;
+            testFault = DescribeSetupFailure(error);
         }
         catch (Exception error)
         {
@@ -168,6 +180,7 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
             Steps = arena.Hooks.Reached,
             Approvals = settings.Approvals,
             TestFault = testFault,
+            IsSetupFailure = !IsSetUp,
         };
     }
 

@@ -62,8 +62,11 @@ internal sealed record RoundResult
     /// <summary>The harness error that aborted the round before the final progress check, or null.</summary>
     public required string? TestFault { get; init; }
 
+    /// <summary>Whether <see cref="TestFault"/> is a failure to set up a fault, which further rounds would only repeat.</summary>
+    public bool IsSetupFailure { get; init; }
+
     /// <summary>Creates the result of a round that produced nothing but a harness error.</summary>
-    public static RoundResult OfTestFault(RoundSettings settings, Exception error) => new()
+    public static RoundResult OfTestFault(RoundSettings settings, string error) => new()
     {
         Group = settings.Group,
         Seed = settings.Seed,
@@ -82,6 +85,6 @@ internal sealed record RoundResult
         Events = new Dictionary<string, long>(),
         Steps = new Dictionary<string, long>(),
         Approvals = settings.Approvals,
-        TestFault = $"{error}",
+        TestFault = error,
     };
 }

@@ -56,6 +56,26 @@ public sealed class CommandLineTests
     }
 
     [Fact]
+    public async Task A_fault_that_cannot_be_set_up_ends_the_run_with_one_message()
+    {
+        Requires.Unix("a chaos run");
+        using var output = new StringWriter();
+        var original = Environment.GetEnvironmentVariable("TMPDIR");
+        Environment.SetEnvironmentVariable("TMPDIR", Path.Combine(AppContext.BaseDirectory, "missing"));
+        try
+        {
+            Assert.Equal(ExitCode.HarnessError, await ChaosCommand.RunAsync(["--fault", "KillLeader", "--seed", "1"], output, output));
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable("TMPDIR", original);
+        }
+
+        var message = Assert.Single(output.ToString().TrimEnd().Split('\n'));
+        Assert.Contains("Harness error 1 of 1: Signals, seed 1: Cannot set up the faults: ", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_help_lists_every_option_group_and_fault()
     {
         using var output = new StringWriter();
