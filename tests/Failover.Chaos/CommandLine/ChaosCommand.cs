@@ -54,7 +54,7 @@ internal static class ChaosCommand
             return ExitCode.Violation;
         }
 
-        return summary.TestFaults.Count > 0 ? ExitCode.HarnessError : ExitCode.Success;
+        return summary.TestFaults.Count > 0 || summary.Faults == 0 ? ExitCode.HarnessError : ExitCode.Success;
 
         Task SaveAsync(ChaosRun current) =>
             options.ReportPath is { } path ? WriteReportAsync(Summary.Of(current, skipped), path) : Task.CompletedTask;

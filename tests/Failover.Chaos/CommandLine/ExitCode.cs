@@ -7,5 +7,7 @@ internal enum ExitCode
 
     /// <summary>The arguments are invalid, or this machine cannot inject the requested faults.</summary>
     Usage = 2,
+
+    /// <summary>The harness failed, or injected no fault.</summary>
     HarnessError = 3,
 }

@@ -24,7 +24,8 @@ internal static class HelpText
         Without these options, the program runs its tests. -h lists the test runner's options.
         The group Network and the fault FullDisk require root. On Windows, use WSL.
 
-        Exit codes: 0 passed, 1 violation, 2 invalid or unsupported arguments, 3 harness error.
+        Exit codes: 0 passed, 1 violation, 2 invalid or unsupported arguments,
+        3 harness error or no fault injected.
 
         Groups and their faults:
         """;

@@ -52,6 +52,9 @@ internal sealed class ChangeNemesis : INemesis
         var (leader, coordinator) = await arena.RolesAsync();
         var subject = arena.Names.First(name => name != leader && name != coordinator);
         injection.Begin($"{step}, while voter {subject} is removed and added; leader {leader}, coordinator {coordinator}");
+
+        // The first death at the step clears this flag.
+        injection.IsMissed = true;
         await ChangeAsync(arena, injection, step, "remove", subject, step switch
         {
             Failpoint.LaterListReceived => [subject],
@@ -112,6 +115,7 @@ internal sealed class ChangeNemesis : INemesis
         foreach (var victim in victims.Where(arena.Hooks.IsDone))
         {
             injection.Check(await arena.WaitForExitAsync(victim), $"{victim} kept running after it killed itself.");
+            injection.IsMissed = false;
             arena.CountKill();
             Count($"{EventOf(step)}{(victim == subject ? " as the one whose vote it is about" : "")}, {verb}");
         }

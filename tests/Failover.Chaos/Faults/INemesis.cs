@@ -19,7 +19,7 @@ internal interface INemesis : IAsyncDisposable
     /// <summary>Returns the environment that a member requires, or null for the default.</summary>
     MemberPlace? Place(string name, string directory);
 
-    /// <summary>Whether required faults remain, which are injected even after the round's time is up.</summary>
+    /// <summary>Whether required faults remain, which a round of the whole group injects even after its time is up.</summary>
     bool HasMore(Arena arena) => false;
 
     /// <summary>Injects a fault, waits, and heals it. Restarts members that exited.</summary>

@@ -14,7 +14,7 @@ internal static class Nemeses
         FaultGroup.Disks => await DiskNemesis.CreateAsync(size),
         FaultGroup.Processors => new CpuNemesis(),
         FaultGroup.Operations => new OperationNemesis(),
-        FaultGroup.Steps => new StepNemesis(random.Next()),
+        FaultGroup.Steps => new StepNemesis(random.Next(), isOnlyFault: round.OnlyFault is not null),
         FaultGroup.Rollouts => new RolloutNemesis(),
         FaultGroup.Members => new MemberNemesis(),
         FaultGroup.Changes => new ChangeNemesis(random.Next()),

@@ -21,12 +21,17 @@ internal sealed class StepNemesis : INemesis
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
     private readonly Failpoint[] _steps = [.. Steps];
+    private readonly bool _isOnlyFault;
     private int _next;
 
     /// <summary>All failpoints except those of a membership change.</summary>
     public static IEnumerable<Failpoint> Steps => Enum.GetValues<Failpoint>().Except(ChangeNemesis.Steps);
 
-    public StepNemesis(int seed) => new Random(seed).Shuffle(_steps);
+    public StepNemesis(int seed, bool isOnlyFault)
+    {
+        new Random(seed).Shuffle(_steps);
+        _isOnlyFault = isOnlyFault;
+    }
 
     /// <summary>Whether a failpoint has not been reached yet. A round must cover all of them.</summary>
     public bool HasMore(Arena arena) => _next < MaxFaults && _steps.Any(step => arena.Hooks.CountOf(step) == 0);
@@ -41,9 +46,7 @@ internal sealed class StepNemesis : INemesis
 
     public async Task InjectAsync(Arena arena, Injection injection)
     {
-        // Prefer failpoints that no member has reached.
-        var step = _steps.FirstOrDefault(step => _next > 0 && arena.Hooks.CountOf(step) == 0, _steps[_next % _steps.Length]);
-        _next++;
+        var step = NextStep(arena.Hooks);
         var (leader, coordinator) = await arena.RolesAsync();
         var other = arena.Names.First(name => name != leader && name != coordinator);
         var victim = step switch
@@ -55,13 +58,15 @@ internal sealed class StepNemesis : INemesis
                 or Failpoint.Acknowledging => other,
             _ => injection.Fault.Choose([leader, coordinator, other]),
         };
-        var times = IsRare(step) ? 1 : 1 + (injection.Fault.Choice % MaxCountdown);
+        var times = _isOnlyFault || IsRare(step) ? 1 : 1 + (injection.Fault.Choice % MaxCountdown);
         var action = injection.Fault.Kind == FaultKind.DieAtStep ? FailpointAction.Die : FailpointAction.Stall;
         injection.Begin($"{victim} at {step}, time {times}; {leader} led, {coordinator} coordinated");
         await TriggerAsync(
             arena, step, victim, leader, coordinator, () => arena.Hooks.Arm(victim, step, action, times, injection.Fault.Length));
-        var isDone = await arena.WaitAsync(() => arena.Hooks.IsDone(victim), StepBound);
+        await arena.WaitAsync(() => arena.Hooks.IsDone(victim), StepBound);
         arena.Hooks.Disarm(victim);
+        var isDone = arena.Hooks.IsDone(victim);
+        injection.IsMissed = !isDone;
         Count($"{(action == FailpointAction.Die ? "died" : "stalled")} at {step}{(isDone ? "" : ": not reached in time")}");
         if (isDone && action == FailpointAction.Die)
         {
@@ -77,10 +82,21 @@ internal sealed class StepNemesis : INemesis
         await arena.RestartAsync([.. arena.Names.Except(arena.Cluster.Running)]);
     }
 
+    /// <summary>
+    /// A round of the whole group prefers failpoints that no member has reached. A round of one fault takes them in order, because without
+    /// operators the log may never grow enough for a snapshot.
+    /// </summary>
+    public Failpoint NextStep(MemberHooks hooks)
+    {
+        var number = _next++;
+        var planned = _steps[number % _steps.Length];
+        return _isOnlyFault || number == 0 ? planned : _steps.FirstOrDefault(step => hooks.CountOf(step) == 0, planned);
+    }
+
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>Arms the victim, and makes it reach the failpoint.</summary>
-    private static async Task TriggerAsync(Arena arena, Failpoint step, string victim, string leader, string coordinator, Action arm)
+    private async Task TriggerAsync(Arena arena, Failpoint step, string victim, string leader, string coordinator, Action arm)
     {
         switch (step)
         {
@@ -104,6 +120,12 @@ internal sealed class StepNemesis : INemesis
                 break;
             default:
                 arm();
+                if (_isOnlyFault)
+                {
+                    // Without operators, nothing else appends to the log.
+                    await arena.TryHandOverAsync(leader);
+                }
+
                 break;
         }
     }

@@ -56,6 +56,11 @@ internal static class VerdictWriter
             return $"INCOMPLETE. Harness error 1 of {summary.TestFaults.Count}: {FirstLine(error)}";
         }
 
+        if (summary.Faults == 0)
+        {
+            return "INCOMPLETE. No fault was injected. Use more --minutes or another --seed.";
+        }
+
         return $"PASSED. No two leaders overlapped, and none of the {summary.Acknowledged} tasks was lost.";
     }
 

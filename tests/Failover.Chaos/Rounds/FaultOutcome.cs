@@ -7,6 +7,16 @@ namespace Failover.Chaos.Rounds;
 /// <summary>Describes the effect of one fault on the leadership, according to the members' records.</summary>
 internal static class FaultOutcome
 {
+    public static string Describe(Injection injection, IEnumerable<RecordLine> records)
+    {
+        if (injection.IsMissed)
+        {
+            return "not reached";
+        }
+
+        return Describe(injection.Window, records);
+    }
+
     public static string Describe(FaultWindow fault, IEnumerable<RecordLine> records)
     {
         var history = new HistoryCheck(RecordChecker.Check(TaskDispatchOptions.Election, records), [fault]);

@@ -26,6 +26,9 @@ internal sealed class Injection(Fault fault)
 
     public string Detail { get; set; } = "";
 
+    /// <summary>Whether no member reached the step at which the fault was to occur. Such a fault does not count as injected.</summary>
+    public bool IsMissed { get; set; }
+
     /// <summary>The violations that fault-specific checks found.</summary>
     public List<string> Violations { get; } = [];
 

@@ -72,7 +72,8 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
         {
             // Even the shortest round injects one fault, so that it cannot pass without testing anything.
             var isTimeUp = _injections.Count > 0 && BootClock.NowNanoseconds - began > settings.Length.TotalMilliseconds * 1e6;
-            if (_violations.Count > 0 || (isTimeUp && !nemesis.HasMore(arena)))
+            var hasMore = settings.OnlyFault is null && nemesis.HasMore(arena);
+            if (_violations.Count > 0 || (isTimeUp && !hasMore))
             {
                 return;
             }
@@ -91,7 +92,7 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
             injection.Settled();
             _settled++;
             _violations.AddRange(injection.Violations);
-            var outcome = FaultOutcome.Describe(injection.Window, arena.Cluster.Records.Lines);
+            var outcome = FaultOutcome.Describe(injection, arena.Cluster.Records.Lines);
             log($"{fault.Number,3}. {fault.Kind} ({injection.Detail}): {outcome}");
         }
     }
@@ -155,7 +156,7 @@ internal sealed class Round(RoundSettings settings, Action<string> log)
             Members = arena.Names.Count,
             Settings = nemesis.Settings,
             Seconds = (BootClock.NowNanoseconds - began) / 1e9,
-            Faults = windows,
+            Faults = [.. _injections.Where(injection => !injection.IsMissed).Select(injection => injection.Window)],
             Vacancies = history.Vacancies,
             Violations = _violations,
             Checks = new SortedDictionary<string, long>(StringComparer.Ordinal)

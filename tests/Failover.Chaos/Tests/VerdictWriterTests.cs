@@ -9,6 +9,7 @@ public sealed class VerdictWriterTests
 
     private static readonly Summary Passed = Summary.Of(new ChaosRun(1, _ => { }), new Dictionary<string, string>()) with
     {
+        Faults = 1,
         Checks = new Dictionary<string, long> { [RoundResult.Records] = 7, [RoundResult.Approval] = 0 },
     };
 
@@ -34,6 +35,10 @@ public sealed class VerdictWriterTests
     [Fact]
     public void A_run_with_a_harness_error_does_not_pass() =>
         Assert.Equal("INCOMPLETE. Harness error 1 of 1: Timeout", Print(Passed with { TestFaults = ["Timeout\n   at Round"] })[^1]);
+
+    [Fact]
+    public void A_run_that_injected_nothing_does_not_pass() =>
+        Assert.StartsWith("INCOMPLETE. No fault was injected.", Print(Passed with { Faults = 0 })[^1], StringComparison.Ordinal);
 
     private static string[] Print(Summary summary)
     {
