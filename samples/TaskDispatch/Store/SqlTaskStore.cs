@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Failover.Fencing;
 
 namespace TaskDispatch.Store;
 
@@ -166,7 +165,8 @@ public abstract class SqlTaskStore : ITaskStore
         await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
         try
         {
-            await SqlFence.EnterAsync(transaction, fence.Election, fence.Term, cancellationToken);
+            // The lesson removes this call. It is fully qualified, because an unused using directive would then fail the build.
+            await Failover.Fencing.SqlFence.EnterAsync(transaction, fence.Election, fence.Term, cancellationToken);
         }
         catch (Failover.Fencing.StaleTermException stale)
         {

@@ -6,6 +6,17 @@ namespace Failover.Chaos.Checks;
 /// <summary>Reads the result log directly from the database, bypassing the service.</summary>
 internal static class AttemptLog
 {
+    /// <summary>Returns how many results the database has accepted in a term.</summary>
+    public static async Task<long> CountAsync(string connectionString, long term)
+    {
+        await using var connection = new SqliteConnection(connectionString);
+        await connection.OpenAsync();
+        await using var command = connection.CreateCommand();
+        command.CommandText = "SELECT count(*) FROM attempt WHERE term = @term";
+        command.Parameters.AddWithValue("@term", term);
+        return (long)(await command.ExecuteScalarAsync())!;
+    }
+
     public static async Task<IReadOnlyList<Attempt>> ReadAsync(string connectionString)
     {
         const string Sql =

@@ -7,8 +7,8 @@ namespace Failover.Chaos.Faults;
 
 /// <summary>Injects faults by sending signals to member processes.</summary>
 /// <param name="awaitsSuccessor">
-/// Whether the victim of <see cref="FaultKind.KillLeader"/> stays down until another member leads. That requires a round without operators,
-/// who can pause the election.
+/// Whether the victim of <see cref="FaultKind.KillLeader"/> or <see cref="FaultKind.PauseLeader"/> stays down until another member leads.
+/// That requires a round without operators, who can pause the election.
 /// </param>
 internal sealed class SignalNemesis(bool awaitsSuccessor = false) : INemesis
 {
@@ -40,6 +40,7 @@ internal sealed class SignalNemesis(bool awaitsSuccessor = false) : INemesis
             FaultKind.KillAll => KillAsync(arena, injection, leader, [.. arena.Names]),
             FaultKind.KillWhileStarting => KillWhileStartingAsync(arena, injection, leader),
             FaultKind.KillLeaderSilently => KillSilentlyAsync(arena, injection, leader),
+            FaultKind.PauseLeader when awaitsSuccessor => LateWriteFault.InjectAsync(arena, injection),
             FaultKind.PauseLeader => PauseAsync(arena, injection, leader, leader),
             FaultKind.PauseCoordinator => PauseAsync(arena, injection, leader, coordinator),
             FaultKind.PauseFollower => PauseAsync(arena, injection, leader, fault.Choose(others)),

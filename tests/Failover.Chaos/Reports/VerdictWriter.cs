@@ -22,6 +22,11 @@ internal static class VerdictWriter
             output.WriteLine($"Time without a leader: median {median:F0} ms, maximum {longest:F0} ms.");
         }
 
+        if (summary.StaleWritesRefused > 0)
+        {
+            output.WriteLine($"Late writes that the fence rejected: {summary.StaleWritesRefused}.");
+        }
+
         if (summary.FalseFailovers.Count > 0)
         {
             output.WriteLine($"False failovers, in which no fault affected the leader: {summary.FalseFailovers.Count}.");

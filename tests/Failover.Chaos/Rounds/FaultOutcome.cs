@@ -14,7 +14,8 @@ internal static class FaultOutcome
             return "not reached";
         }
 
-        return Describe(injection.Window, records);
+        var effect = Describe(injection.Window, records);
+        return injection.Remark is { } remark ? $"{effect}; {remark}" : effect;
     }
 
     public static string Describe(FaultWindow fault, IEnumerable<RecordLine> records)

@@ -26,6 +26,9 @@ internal sealed class Injection(Fault fault)
 
     public string Detail { get; set; } = "";
 
+    /// <summary>A fault-specific result that is printed after the effect on the leadership, or null.</summary>
+    public string? Remark { get; set; }
+
     /// <summary>Whether no member reached the step at which the fault was to occur. Such a fault does not count as injected.</summary>
     public bool IsMissed { get; set; }
 
