@@ -35,12 +35,27 @@ internal static class HelpText
         output.WriteLine(Options);
         foreach (var group in Enum.GetValues<FaultGroup>())
         {
-            var label = $"{group}";
+            output.WriteLine($"  {group,-13}{Describe(group)}");
             foreach (var faults in FaultCatalog.KindsOf(group).Distinct().Chunk(FaultsPerLine))
             {
-                output.WriteLine($"  {label,-13}{string.Join(' ', faults)}");
-                label = "";
+                output.WriteLine($"                 {string.Join(' ', faults)}");
             }
         }
     }
+
+    private static string Describe(FaultGroup group) => group switch
+    {
+        FaultGroup.Signals => "Kills, freezes and restarts members.",
+        FaultGroup.Directories => "Damages data directories, and starts misconfigured members.",
+        FaultGroup.Network => "Partitions members, and delays, drops or rejects their packets.",
+        FaultGroup.Disks => "Makes a member's disk fail, slow down or fill up.",
+        FaultGroup.Processors => "Starves members of CPU time, or blocks their thread pools.",
+        FaultGroup.Operations => "Kills and freezes members while clients request handovers.",
+        FaultGroup.Steps => "Kills or stalls a member within a write, snapshot or handover.",
+        FaultGroup.Rollouts => "Starts members with another lease duration or a duplicate name.",
+        FaultGroup.Members => "Removes and adds voters while members are killed or frozen.",
+        FaultGroup.Changes => "Kills members at a chosen step of a membership change.",
+        FaultGroup.Load => "Keeps the CPUs busy, which should not cause a failover.",
+        _ => throw new ArgumentOutOfRangeException(nameof(group), group, "not a group"),
+    };
 }

@@ -85,6 +85,7 @@ public sealed class CommandLineTests
 
         string[] expected = [.. options, .. Enum.GetNames<FaultGroup>(), .. Enum.GetNames<FaultKind>()];
         Assert.Empty(expected.Except(output.ToString().Split()));
+        Assert.All(Enum.GetNames<FaultGroup>(), group => Assert.Matches($@"\n  {group} +\w.+\.\r?\n", output.ToString()));
     }
 
     private static async Task AssertRejectedAsync(string[] arguments, string message)
