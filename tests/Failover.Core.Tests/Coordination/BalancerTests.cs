@@ -9,6 +9,9 @@ public sealed class BalancerTests
     private const int Delay = 30;
     private const int Settled = Delay + 5;
 
+    /// <summary>After this time, a term that follows a failure counts fully toward its member's share.</summary>
+    private const int TimeToLast = 2 * Settled;
+
     private static readonly Registration Balanced = new(Orders, 0, PromotionPolicy.Automatic) { BalanceDelayMs = Delay * 1_000 };
 
     private readonly CoreCluster _cluster = new();
@@ -285,6 +288,62 @@ public sealed class BalancerTests
         }
     }
 
+    [Theory]
+    [InlineData("ab", 4)]
+    [InlineData("abc", 6)]
+    [InlineData("abc", 7)]
+    public void A_partition_that_fails_everywhere_does_not_keep_moving_healthy_ones(string members, int count)
+    {
+        CountMoves(() => members.ToList().ForEach(member => Start($"{member}", Balanced, count)));
+
+        Assert.Equal(8, CountMoves(() => FailFirstPartition(times: 8)));
+        Assert.All(_cluster.Promotions, promotion => Assert.Equal("orders.0", promotion.Election));
+    }
+
+    [Theory]
+    [InlineData(0, 3)]
+    [InlineData(1, 9)]
+    public void A_new_member_receives_its_share_while_a_partition_keeps_failing(int priority, int share)
+    {
+        CountMoves(() => Array.ForEach(["a", "b"], member => Start(member, Balanced, 10)));
+        FailFirstPartition(times: 2);
+
+        Start("c", Balanced with { Priority = priority }, 10);
+        FailFirstPartition(times: 4);
+
+        Assert.Equal(share, _cluster.HeldBy("c").Keys.Count(election => election != "orders.0"));
+    }
+
+    [Fact]
+    public void The_replacement_of_a_member_that_failed_all_its_partitions_receives_its_share_with_the_fewest_moves()
+    {
+        CountMoves(() => Array.ForEach(["a", "b", "c"], member => Start(member, Balanced, 12)));
+        Fail("c", count: 4);
+        _cluster.Stop("c");
+
+        CountMoves(() => Start("d", Balanced, 12));
+        _cluster.Run(TimeToLast);
+
+        Assert.Equal([4, 4, 4], _cluster.Shares(Orders));
+        Assert.Equal(4, _cluster.Promotions.Count);
+    }
+
+    [Fact]
+    public void A_member_that_fails_all_its_partitions_interrupts_only_its_share_of_the_healthy_ones()
+    {
+        CountMoves(() => Array.ForEach(["a", "b"], member => Start(member, Balanced, 8)));
+        _cluster.Promotions.Clear();
+
+        for (var second = 0; second < 180; second++)
+        {
+            Fail("b", count: 8);
+            _cluster.Run(1);
+        }
+
+        Assert.Equal(2, _cluster.Promotions.Count(promotion => promotion.Member == "b"));
+        Assert.Equal([8], _cluster.Shares(Orders));
+    }
+
     [Fact]
     public void A_drain_may_move_partitions_to_a_member_whose_service_failed()
     {
@@ -304,6 +363,7 @@ public sealed class BalancerTests
         CountMoves(() => _cluster.Start("b", settings => settings with { Registrations = [.. Jobs(Balanced.BalanceDelayMs)] }));
 
         CountMoves(() => Fail("b", count: 3));
+        _cluster.Run(TimeToLast);
 
         Assert.Equal([3, 3], _cluster.Shares("job"));
         Assert.Distinct(_cluster.Promotions.Select(promotion => promotion.Election));
@@ -369,6 +429,17 @@ public sealed class BalancerTests
         foreach (var (election, term) in _cluster.HeldBy(member).Take(count))
         {
             _cluster[member].Resign(election, term, VacancyCause.ServiceFailed, "failed", 30_000);
+        }
+    }
+
+    /// <summary>Lets each term run for long enough that the balancer examines it.</summary>
+    private void FailFirstPartition(int times)
+    {
+        for (var failure = 0; failure < times; failure++)
+        {
+            _cluster.Run(Settled);
+            var election = _cluster.Log.State.Elections["orders.0"];
+            _cluster[election.Leader!.Value.Member].Resign(election.Name, election.Term, VacancyCause.ServiceFailed, "failed", 30_000);
         }
     }
 

@@ -118,6 +118,8 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
         var failed = new FailedTargets(state, wallClock);
         List<ElectionState> examined = [];
         Dictionary<string, int> otherLoads = [];
+        Dictionary<string, int> otherProvenLoads = [];
+        var hasUnproven = false;
         var room = MaxHandOvers;
         var count = 0;
         foreach (var election in FindElections(state, name))
@@ -142,19 +144,28 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
                 continue;
             }
 
-            if (isExamined && election.HandOver is null && !FailureHistory.IsUnproven(election, wallClock))
+            var isUnproven = FailureHistory.IsUnproven(election, wallClock);
+            hasUnproven |= isUnproven;
+            if (isExamined && election.HandOver is null && !isUnproven)
             {
                 examined.Add(election);
             }
             else
             {
                 otherLoads[leader] = otherLoads.GetValueOrDefault(leader) + 1;
+                otherProvenLoads[leader] = otherProvenLoads.GetValueOrDefault(leader) + (isUnproven ? 0 : 1);
             }
         }
 
         var placements = examined.ConvertAll(election => new LeadershipPlacement(
             election.Name, election.Leader!.Value.Member, FindHolders(state, election, name, group.Available, failed)));
         var moves = LeadershipSpread.Plan(placements, maxSteps: room, otherLoads);
+        if (hasUnproven)
+        {
+            // Failing work changes members with each failure, so keep only the moves that are also needed without it.
+            moves = LeadershipSpread.Plan(RestrictTo(moves, placements), maxSteps: room, otherProvenLoads);
+        }
+
         foreach (var move in moves.Take(room).TakeWhile(_ => !plan.IsFull))
         {
             var by = new OperatorNote("balancer", Reason, $"balance-{state.Index}-{plan.Count}", OperatorNote.Application);
@@ -169,6 +180,15 @@ internal sealed class Balancer(TermContext context, CandidateTracker candidates,
         // Nothing in this slice can move, so the next round examines the following one.
         group.Slice = (group.Slice + 1) * MaxExamined < count ? group.Slice + 1 : 0;
         return group.Slice > 0;
+    }
+
+    private static List<LeadershipPlacement> RestrictTo(IReadOnlyList<LeadershipMove> moves, List<LeadershipPlacement> placements)
+    {
+        var targets = moves.ToDictionary(move => move.Election, move => move.To);
+        return placements.ConvertAll(item => item with
+        {
+            Holders = [.. item.Holders.Where(member => member == item.Leader || member == targets.GetValueOrDefault(item.Election))],
+        });
     }
 
     private static IEnumerable<ElectionState> FindElections(ClusterState state, string scope)
