@@ -330,9 +330,22 @@ internal sealed class FailoverOperations(
             return new FieldProblem("address", wrong);
         }
 
-        return command is OperatorCommand.SetPolicy { Policy.Name: var name } && !registrations.PolicyNames.Contains(name)
+        return command is OperatorCommand.SetPolicy { Policy.Name: var name } change && !IsKnownPolicy(name, change.Election)
             ? new FieldProblem("policy.name", $"'{name}' is not a policy; there are {string.Join(", ", registrations.PolicyNames)}")
             : null;
+    }
+
+    /// <summary>A dedicated voter registers no custom policy, and knows one only from the elections that use it.</summary>
+    private bool IsKnownPolicy(string policy, string electionName)
+    {
+        if (registrations.PolicyNames.Contains(policy))
+        {
+            return true;
+        }
+
+        var state = feed.State;
+        return state.Elections.TryGetValue(electionName, out var election)
+            && (policy == election.Policy.Name || policy == ConfiguredPolicy.Of(state, election)?.Policy.Name);
     }
 
     /// <summary>Records the rejection of a malformed command in the audit trail, if the command has a valid actor.</summary>

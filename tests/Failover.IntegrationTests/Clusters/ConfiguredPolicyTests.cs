@@ -49,4 +49,52 @@ public sealed class ConfiguredPolicyTests
         await cluster.WaitUntilAsync(() => Election().Policy.Name == policy, () => $"the policy is {Election().Policy.Name}");
         Assert.Empty(Election().ConfiguredOtherwise);
     }
+
+    [Fact]
+    public async Task A_voter_without_the_application_accepts_only_the_current_or_configured_custom_policy()
+    {
+        var hasApplication = false;
+        await using var cluster = new TestCluster(
+            1,
+            failover =>
+            {
+                failover.AddElection("other");
+                if (hasApplication)
+                {
+                    failover.AddPromotionPolicy<BestCandidate>("configured").AddPromotionPolicy<BestCandidate>("spare");
+                    failover.AddElection("ledger", election => election.Promotion.Policy = "configured");
+                }
+            },
+            TolerantTimings.Apply);
+        await cluster.StartAsync();
+        hasApplication = true;
+        await cluster.JoinAsync("x");
+        await WaitForPolicyAsync("configured");
+
+        Assert.Equal(OperatorOutcome.Invalid, await SetAsync("n1", "ledger", "spare"));
+        Assert.Equal(OperatorOutcome.Invalid, await SetAsync("n1", "other", "configured"));
+        Assert.Equal(OperatorOutcome.Done, await SetAsync("x", "ledger", "spare"));
+        await WaitForPolicyAsync("spare");
+
+        Assert.Equal(OperatorOutcome.Done, await SetAsync("n1", "ledger", "spare"));
+        Assert.Equal(OperatorOutcome.Done, await SetAsync("n1", "ledger", "configured"));
+        await WaitForPolicyAsync("configured");
+
+        Task WaitForPolicyAsync(string policy) => cluster.WaitUntilAsync(
+            () => cluster["n1"].Operations().Status.Elections.Any(election => election.Policy.Name == policy),
+            () => $"no election has the policy {policy}");
+
+        async Task<OperatorOutcome> SetAsync(string member, string election, string policy)
+        {
+            var by = new OperatorNote("ann", "incident", Guid.NewGuid().ToString("N"));
+            var command = new OperatorCommand.SetPolicy(election, new PromotionPolicy { Name = policy }, by);
+            return (await cluster[member].Operations().ExecuteAsync(command, TestContext.Current.CancellationToken)).Outcome;
+        }
+    }
+
+    private sealed class BestCandidate : IPromotionPolicy
+    {
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
+            ValueTask.FromResult(PromotionVerdict.Promote());
+    }
 }
