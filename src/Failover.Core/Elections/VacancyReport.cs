@@ -97,7 +97,9 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return new Obstacle($"request {request.Number} is awaiting approval{proposal}", step);
         }
 
-        if (election.HandOver is not null)
+        // A custom policy can also delay the successor of a handover.
+        var isBuiltIn = BuiltInPolicies.Contains(election.Policy);
+        if (election.HandOver is not null && isBuiltIn)
         {
             return new Obstacle("the next leader is being promoted", null);
         }
@@ -111,7 +113,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         if (!eligible.All(IsPassedOver))
         {
-            return new Obstacle("the next leader is being chosen", explain);
+            var progress = isBuiltIn ? "the next leader is being chosen" : $"the policy '{election.Policy.Name}' has not chosen a leader";
+            return new Obstacle(progress, explain);
         }
 
         const string AllPassedOver = "every candidate was rejected, or its request timed out";

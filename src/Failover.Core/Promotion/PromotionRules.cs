@@ -42,7 +42,9 @@ internal static class PromotionRules
             }
         }
 
-        return IsBuiltIn(election.Policy) ? Propose(state, election, candidates, null) : new PromotionDecision.EvaluatePolicy();
+        return BuiltInPolicies.Contains(election.Policy)
+            ? Propose(state, election, candidates, null)
+            : new PromotionDecision.EvaluatePolicy();
     }
 
     /// <summary>Proposes the best candidate that has not been passed over.</summary>
@@ -118,7 +120,4 @@ internal static class PromotionRules
         .Where(candidate => (candidate.Priority, candidate.Position, candidate.IsStarved) == (best.Priority, best.Position, best.IsStarved))
         .Where(candidate => candidate.LastFailedTerm == best.LastFailedTerm && candidate.WasUnhealthyLeader == best.WasUnhealthyLeader)
         .MinBy(candidate => candidate.ExpectedLoad)!;
-
-    public static bool IsBuiltIn(PromotionPolicy policy) =>
-        policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;
 }

@@ -1,6 +1,6 @@
 using Failover.Elections;
-using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Hosting;
 
@@ -34,7 +34,7 @@ internal static class UnattendedElections
     /// Every handover is vacant while a custom policy decides, and a cold replica must not overtake a healthy standby meanwhile.
     /// </summary>
     private static bool AwaitsPlannedSuccessor(ElectionState election) =>
-        IsPlanned(election) && (PromotionRules.IsBuiltIn(election.Policy) || election.Request is not null);
+        IsPlanned(election) && (BuiltInPolicies.Contains(election.Policy) || election.Request is not null);
 
     private static bool HasEligibleCandidate(ClusterState state, ElectionState election) =>
         election.Candidates.Values.Where(state.IsLive).Any(candidate => Eligibility.Check(state, election, candidate.Member) is null);

@@ -8,7 +8,7 @@ internal sealed record VacancyLine
     [Description("For example 'web1 crashed; 400 elections await approval'.")]
     public required string Text { get; init; }
 
-    [Description("The first election whose leader service failed, with the error, or else the first pause or lack of candidates; or null.")]
+    [Description("The first election whose leader service failed, with the error, or else why the first one is still vacant; or null.")]
     public string? Detail { get; init; }
 
     [Description("The 'vacancy' of the line's elections, or null if the line combines the causes that the other lines do not name.")]

@@ -18,6 +18,9 @@ internal enum VacancyObstacle
     /// <summary>No candidate is eligible.</summary>
     NoCandidate,
 
+    /// <summary>A custom policy is waiting, or has not decided yet.</summary>
+    CustomPolicy,
+
     /// <summary>Nothing prevents a promotion; the next leader is being chosen.</summary>
     None,
 }

@@ -17,8 +17,8 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     public string? Cause { get; init; }
 
     /// <summary>
-    /// Names the first election whose leader service failed, with the error. Otherwise it explains the first election's pause or lack of
-    /// candidates, or is null.
+    /// Names the first election whose leader service failed, with the error. Otherwise it explains the first election's pause, lack of
+    /// candidates or custom policy, or is null.
     /// </summary>
     public string? Detail
     {
@@ -35,7 +35,8 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
                 return $"{ElectionNames.Display(first.Name)} is {VacancyText.Of(pause)}.";
             }
 
-            return Obstacle == VacancyObstacle.NoCandidate && first is { WhyVacant: { } why, AwaitsKeySource: false }
+            return Obstacle is VacancyObstacle.NoCandidate or VacancyObstacle.CustomPolicy
+                && first is { WhyVacant: { } why, AwaitsKeySource: false }
                 ? $"{ElectionNames.Display(first.Name)}: {why}."
                 : null;
         }
@@ -124,6 +125,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
         _ when election.Candidates.All(candidate => candidate.Excluded is not null) => VacancyObstacle.NoCandidate,
         _ when election.Candidates.All(candidate => candidate.Excluded is not null
             || election.PassedOver.Any(passed => passed.Session == candidate.Session)) => VacancyObstacle.Rejection,
+        _ when !BuiltInPolicies.Contains(election.Policy) => VacancyObstacle.CustomPolicy,
         _ => VacancyObstacle.None,
     };
 
@@ -138,6 +140,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             VacancyObstacle.FailingService => $"{awaits} a fix and then approval",
             VacancyObstacle.Rejection => $"{has} only rejected candidates",
             VacancyObstacle.NoCandidate => $"{has} no eligible candidate",
+            VacancyObstacle.CustomPolicy => $"{awaits} a custom policy",
             _ => $"{@is} choosing a leader",
         };
     }

@@ -113,6 +113,20 @@ public sealed class VacancyReportTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_custom_policy_that_has_not_chosen_a_leader_is_named_even_during_a_handover()
+    {
+        const string Why = "; the policy 'caught-up' has not chosen a leader";
+        var policy = new PromotionPolicy { Name = "caught-up" };
+        AssertReport(Vacant(policy), Why, "explain e");
+
+        var log = LedByA(policy)
+            .Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "move")))
+            .Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
+        Assert.NotNull(log.Election.HandOver);
+        AssertReport(log, Why, "explain e");
+    }
+
     private static void AssertReport(StateBuilder builder, string why, string nextStep)
     {
         var report = VacancyReport.Of(builder.State, builder.Election)!;

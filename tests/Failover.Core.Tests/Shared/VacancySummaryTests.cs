@@ -94,6 +94,18 @@ public sealed class VacancySummaryTests
     }
 
     [Fact]
+    public void A_custom_policy_that_has_not_chosen_a_leader_is_named()
+    {
+        var log = Vacant(new PromotionPolicy { Name = "caught-up" });
+        var election = Vacancy("web1") with { Policy = log.Election.Policy, WhyVacant = VacancyReport.Of(log.State, log.Election)!.Why };
+
+        var line = Assert.Single(VacancySummary.Of(Status(election, election)));
+
+        Assert.Equal(("web1 crashed; 2 elections await a custom policy", "explain"), (line.Text, line.Command));
+        Assert.EndsWith("; the policy 'caught-up' has not chosen a leader.", line.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_drain_is_named()
     {
         var status = Status(Requested with { Cause = VacancyCause.HandedOver }) with

@@ -2,6 +2,7 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Vacancies;
 
@@ -70,7 +71,7 @@ internal sealed class RequestRevisions(TermContext context, Timers timers, Candi
             return why;
         }
 
-        if (PromotionRules.IsBuiltIn(election.Policy))
+        if (BuiltInPolicies.Contains(election.Policy))
         {
             return ApprovalRules.WhyNotApproved(election, session) ?? request.Why;
         }
