@@ -44,7 +44,11 @@ internal static partial class OperatorLog
     public static partial void PolicyDiffers(
         this ILogger logger, LogLevel level, string election, string configured, string replicated, string why);
 
-    [LoggerMessage(1512, LogLevel.Error, "Election {Election}: the promotion policy {Policy} failed: {Problem}. An operator must decide.")]
+    [LoggerMessage(
+        1512,
+        LogLevel.Error,
+        "Election {Election}: the promotion policy {Policy} failed: {Problem}. Run 'failover status' to see whether an operator must " +
+        "decide. Further failures of this policy are not logged for a minute.")]
     public static partial void PolicyFailed(this ILogger logger, Exception? error, string election, string policy, string problem);
 
     [LoggerMessage(1513, LogLevel.Warning,

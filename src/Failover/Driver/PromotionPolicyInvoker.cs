@@ -8,6 +8,13 @@ namespace Failover.Driver;
 /// <summary>Invokes custom promotion policies. Any failure falls back to operator approval, with the failure as the reason.</summary>
 internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan timeout, TimeProvider timeProvider, ILogger logger)
 {
+    private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _lock = new();
+
+    /// <summary>When a failure was last logged, by policy. Thousands of waiting elections can repeat the same failure.</summary>
+    private readonly Dictionary<string, long> _loggedAt = new(StringComparer.Ordinal);
+
     /// <summary>Whether a policy with this name is registered in this process.</summary>
     public bool Has(string name) =>
         services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
@@ -23,14 +30,14 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         }
         catch (TimeoutException)
         {
-            logger.PolicyFailed(null, context.Election, name, $"no decision within {timeout.TotalSeconds:0.###} s");
+            LogFailure(null, context.Election, name, $"no decision within {timeout.TotalSeconds:0.###} s");
             return PromotionVerdict.RequireApproval($"the policy '{name}' did not decide within {timeout.TotalSeconds:0.###} s");
         }
 #pragma warning disable CA1031 // The application's code may throw anything.
         catch (Exception error)
 #pragma warning restore CA1031
         {
-            logger.PolicyFailed(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
+            LogFailure(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
             return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {ErrorText.Mask(error.Message)}"));
         }
     }
@@ -44,6 +51,21 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 
         var verdict = await policy.DecideAsync(context, cancellationToken).ConfigureAwait(false);
         return Bounded(verdict) ?? PromotionVerdict.RequireApproval($"the policy '{name}' decided nothing");
+    }
+
+    private void LogFailure(Exception? error, string election, string policy, string problem)
+    {
+        lock (_lock)
+        {
+            if (_loggedAt.TryGetValue(policy, out var last) && timeProvider.GetElapsedTime(last) < LogInterval)
+            {
+                return;
+            }
+
+            _loggedAt[policy] = timeProvider.GetTimestamp();
+        }
+
+        logger.PolicyFailed(error, election, policy, problem);
     }
 
     private static string Shorten(string reason) => PlainText.Shorten(reason, CommandLimits.Reason);
