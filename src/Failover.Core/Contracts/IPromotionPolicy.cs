@@ -5,8 +5,9 @@ namespace Failover;
 /// that name. The coordinator invokes the policy, or delegates the call to a candidate if the coordinator runs without the application.
 /// </summary>
 /// <remarks>
-/// The policy is invoked again whenever its input changes. The election has no leader while the policy is deciding. If it throws or exceeds
-/// the policy timeout (5 s), the promotion waits for operator approval, and the promotion request gives the reason.
+/// The policy is invoked again 5 s after <see cref="PromotionVerdict.Wait"/>. Any other verdict stands until the eligible candidates, their
+/// order, the election's policy or the coordinator changes. The election has no leader while the policy is deciding. If it throws or
+/// exceeds the policy timeout (5 s), that counts as <see cref="PromotionVerdict.RequireApproval"/>, with the failure as the reason.
 /// </remarks>
 public interface IPromotionPolicy
 {

@@ -24,8 +24,10 @@ public sealed record PromotionVerdict
     /// <param name="reason">The reason that approval is required.</param>
     public static PromotionVerdict RequireApproval(string reason) => new(PromotionVerdictKind.RequireApproval, null, reason);
 
-    /// <summary>Leaves the election without a leader until the policy's input changes.</summary>
+    /// <summary>Leaves the election without a leader for now. The policy is invoked again after 5 s.</summary>
     /// <remarks>
+    /// At most 100 calls are repeated per second, oldest first. Under <see cref="RequestTimeoutAction.Promote"/>, a repeated call opens no
+    /// promotion request: if it fails, requires approval or chooses an ineligible member, the election keeps waiting.
     /// If the policy waits until a starting replica is eligible, a handover can leave the election vacant for <c>PolicyTimeout</c>.
     /// </remarks>
     /// <param name="reason">The reason for waiting, which <c>failover explain</c> shows.</param>

@@ -9,6 +9,6 @@ public enum PromotionVerdictKind
     /// <summary>Opens a promotion request for operators to approve.</summary>
     RequireApproval,
 
-    /// <summary>Leaves the election without a leader until the policy's input changes.</summary>
+    /// <summary>Leaves the election without a leader for now. The policy is invoked again after 5 s.</summary>
     Wait,
 }

@@ -177,10 +177,8 @@ internal sealed class Coordinator
     /// <summary>Handles the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.</summary>
     public void PolicyEvaluated(long id, PromotionVerdict verdict, TimeSpan now)
     {
-        if (At(now) is { } term)
+        if (At(now) is { } term && term.Verdicts.Record(id, verdict))
         {
-            term.Vacancies.PolicyEvaluated(id, verdict);
-            term.Scan.Invalidate();
             Decide(term);
         }
     }
@@ -188,10 +186,8 @@ internal sealed class Coordinator
     /// <summary>Records that a custom policy is unavailable, because this member runs without the application that registers it.</summary>
     public void PolicyUnavailable(string policy, TimeSpan now)
     {
-        if (At(now) is { } term)
+        if (At(now) is { } term && term.Verdicts.RecordMissing(policy))
         {
-            term.Vacancies.PolicyUnavailable(policy);
-            term.Scan.Invalidate();
             Decide(term);
         }
     }
@@ -384,6 +380,7 @@ internal sealed class Coordinator
         term.Operators.Handle(plan, isStateComplete: !term.HasProposalFailed);
         term.Policies.Reconcile(plan);
         VisitElections(term, plan);
+        term.Verdicts.RequestDue(plan.State);
         term.Balancer.Rebalance(plan, WallClock);
         if (plan.IsEmpty && !plan.IsBarrier)
         {

@@ -42,7 +42,8 @@ internal sealed class CoordinatorTerm
         HandOvers = new HandOverTimeouts(context);
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators, HandOvers);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
-        Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
+        Verdicts = new PolicyVerdicts(context, Candidates, Evidence, Scan);
+        Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence, Verdicts);
         Explainer = new ElectionExplainer(context, index, Timers, Candidates, Releases, Vacancies, Evidence, KeySources, StuckServices);
     }
 
@@ -93,6 +94,8 @@ internal sealed class CoordinatorTerm
 
     public VacancyEvidence Evidence { get; }
 
+    public PolicyVerdicts Verdicts { get; }
+
     public VacancyFilling Vacancies { get; }
 
     public AddressProbes AddressProbes { get; }
@@ -122,6 +125,7 @@ internal sealed class CoordinatorTerm
         {
             Timers.Forget(election);
             Releases.Forget(election);
+            Verdicts.Forget(election);
             Vacancies.Forget(election);
         }
     }

@@ -36,7 +36,7 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     /// <summary>Receives the inputs of the next round. The two lists are swapped, because every message may start a round.</summary>
     private List<long> _newInputs = [];
 
-    /// <summary>How often <see cref="Invalidate"/> was called.</summary>
+    /// <summary>How often <see cref="Invalidate()"/> was called.</summary>
     private long _version;
 
     /// <summary>When a cached result expires even if no input changes, or null for never.</summary>
@@ -50,6 +50,15 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
 
     /// <summary>Invalidates the cache after a change that is visible neither in the log nor in the members' connections.</summary>
     public void Invalidate() => _version++;
+
+    /// <summary>Invalidates the cached result of one election.</summary>
+    public void Invalidate(string name)
+    {
+        if (context.State.Elections.TryGetValue(name, out var election))
+        {
+            _idle.Remove(election);
+        }
+    }
 
     /// <summary>Begins a round, and discards the cached results if their inputs have changed.</summary>
     public void Begin(ClusterState state)

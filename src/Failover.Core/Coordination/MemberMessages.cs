@@ -60,9 +60,7 @@ internal static class MemberMessages
 
                 return true;
             case SessionMessage.PolicyVerdict decided when VerdictOf(decided) is { } verdict:
-                term.Vacancies.PolicyEvaluated(decided.Id, verdict, link);
-                term.Scan.Invalidate();
-                return true;
+                return term.Verdicts.Record(decided.Id, verdict, link);
             case SessionMessage.Query query:
                 term.Explainer.Query(link, query);
                 return false;

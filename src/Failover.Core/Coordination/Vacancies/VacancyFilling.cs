@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
@@ -8,16 +7,11 @@ using Failover.Shared;
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>Fills vacancies, either automatically under the election's policy or through a promotion request.</summary>
-internal sealed class VacancyFilling(TermContext context, Timers timers, CandidateTracker candidates, VacancyEvidence evidence)
+internal sealed class VacancyFilling(
+    TermContext context, Timers timers, CandidateTracker candidates, VacancyEvidence evidence, PolicyVerdicts verdicts)
 {
     /// <summary>With more elections than this, an even start is worth a longer wait for the first leaders.</summary>
     private const int SeveralElections = 10;
-
-    /// <summary>The latest request to a custom policy, by election.</summary>
-    private readonly Dictionary<string, PolicyEvaluation> _evaluations = [];
-
-    /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
-    private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
 
     /// <summary>Why each election is still vacant. Used in explanations.</summary>
     private readonly Dictionary<string, string> _waiting = [];
@@ -30,31 +24,9 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     /// <summary>Why the election is still vacant, or null if nothing blocks a promotion.</summary>
     public string? WhyVacant(string election) => _waiting.GetValueOrDefault(election);
 
-    /// <summary>
-    /// Records the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.
-    /// <paramref name="by"/> is the channel of the member that evaluated it, or null for this member.
-    /// </summary>
-    public void PolicyEvaluated(long id, PromotionVerdict verdict, Link? by = null)
-    {
-        foreach (var (election, evaluation) in _evaluations.Where(pair => pair.Value.Id == id && pair.Value.Evaluator == by).ToArray())
-        {
-            _evaluations[election] = evaluation with { Verdict = verdict };
-        }
-    }
-
-    /// <summary>Records that this member lacks the policy, so that a candidate evaluates it instead.</summary>
-    public void PolicyUnavailable(string policy)
-    {
-        if (_missingPolicies.Add(policy))
-        {
-            _evaluations.Clear();
-        }
-    }
-
     /// <summary>Clears the state of a removed election.</summary>
     public void Forget(string election)
     {
-        _evaluations.Remove(election);
         _waiting.Remove(election);
         _revisions.Forget(election);
     }
@@ -216,18 +188,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             return WhileUndecided(election, ranking, "the proposed candidate is late");
         }
 
-        var input = PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
-        if (_evaluations.GetValueOrDefault(election.Name) is not { } evaluation
-            || !evaluation.IsAbout(election, input)
-            || evaluation.IsLost(context.Links))
-        {
-            var about = new PromotionContext(election.Name, election.Term, evidence.Collect(state, election, ranking), election.History);
-            evaluation = StartEvaluation(election, [.. input.Select(candidate => candidate.Session)], about);
-            _evaluations[election.Name] = evaluation;
-        }
-
         var ordered = PromotionRules.InOrder(election, ranking);
-        return evaluation.Verdict switch
+        return verdicts.GetOrRequest(state, election) switch
         {
             null => WhileUndecided(election, ranking, $"the policy '{election.Policy.Name}' is deciding"),
             { Kind: PromotionVerdictKind.Wait } verdict => new PromotionDecision.Wait(verdict.Reason ?? "its policy waits", IsFinal: true),
@@ -253,27 +215,6 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
 
         var why = $"its policy chose {choice}, which cannot be promoted: {ranking.FindExclusion(choice!)?.Reason}";
         return PromotionRules.Propose(state, election, ordered, why);
-    }
-
-    private PolicyEvaluation StartEvaluation(ElectionState election, ImmutableArray<SessionId> sessions, PromotionContext about)
-    {
-        var evaluation = new PolicyEvaluation(context.NextId(), election.Term, election.PolicyRevision, sessions);
-        if (!_missingPolicies.Contains(election.Policy.Name))
-        {
-            context.Output(new CoordinatorOutput.EvaluatePolicy(evaluation.Id, election.Policy.Name, about));
-            return evaluation;
-        }
-
-        var links = sessions.OrderBy(candidates.IsStarved).Select(context.Links.Of);
-        if (links.FirstOrDefault(link => link is { HasPolicies: true }) is not { } evaluator)
-        {
-            var reason = $"the policy '{election.Policy.Name}' is not registered on the member that coordinates, " +
-                "and the candidates run an earlier release";
-            return evaluation with { Verdict = PromotionVerdict.RequireApproval(reason) };
-        }
-
-        context.Send(evaluator, new SessionMessage.EvaluatePolicy(evaluation.Id, election.Policy.Name, about));
-        return evaluation with { Evaluator = evaluator };
     }
 
     /// <summary>Keeps an open request unchanged while the policy's verdict is pending, as long as its candidate is eligible.</summary>

@@ -1,0 +1,225 @@
+using Failover.Coordination.Members;
+using Failover.Elections;
+using Failover.Promotion;
+using Failover.Sessions;
+
+namespace Failover.Coordination.Vacancies;
+
+/// <summary>
+/// Requests and keeps the verdicts of custom policies. A policy that waits is invoked repeatedly, because the coordinator cannot see what
+/// it waits for. Other verdicts do not expire, because a new one could void the approvals of a request.
+/// </summary>
+internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candidates, VacancyEvidence evidence, ElectionScan scan)
+{
+    /// <summary>With <see cref="RoundInterval"/>, this allows 100 repeats per second.</summary>
+    private const int RepeatsPerRound = 25;
+
+    private static readonly TimeSpan RoundInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RepeatDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>The latest evaluation, by election.</summary>
+    private readonly Dictionary<string, PolicyEvaluation> _latest = [];
+
+    /// <summary>The evaluations in <see cref="_latest"/> whose result has not arrived, by id.</summary>
+    private readonly Dictionary<long, PolicyEvaluation> _pending = [];
+
+    /// <summary>The evaluations that ended in a <c>Wait</c>, oldest first. Obsolete ones are dropped when they are due.</summary>
+    private readonly Queue<Repeat> _repeats = [];
+
+    /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
+    private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
+
+    private readonly PolicyBatches _batches = new(context, scan);
+
+    private TimeSpan _nextRound;
+
+    /// <summary>Returns the verdict for the election's current candidates, or null while the policy is deciding.</summary>
+    public PromotionVerdict? GetOrRequest(ClusterState state, ElectionState election)
+    {
+        var input = InputOf(state, election);
+        if (_latest.TryGetValue(election.Name, out var evaluation) && evaluation.IsAbout(election, input))
+        {
+            if (!IsLost(evaluation))
+            {
+                return evaluation.Verdict;
+            }
+
+            if (evaluation.Verdict is { } wait)
+            {
+                Complete(evaluation, wait);
+                return wait;
+            }
+        }
+
+        if (!_batches.TryAdd(election.Name))
+        {
+            Forget(election.Name);
+            return null;
+        }
+
+        Start(state, election, input);
+        return _latest[election.Name].Verdict;
+    }
+
+    /// <summary>
+    /// Records a verdict, and returns whether to act on it at once. <paramref name="by"/> is the channel of the member that evaluated the
+    /// policy, or null for this member.
+    /// </summary>
+    public bool Record(long id, PromotionVerdict verdict, Link? by = null)
+    {
+        if (!_pending.TryGetValue(id, out var evaluation) || evaluation.Evaluator != by)
+        {
+            return false;
+        }
+
+        Complete(evaluation, verdict);
+
+        // Each decision passes over all vacancies, so a burst of verdicts shares the decision of the next tick.
+        context.Wake(context.Now);
+        return _pending.Count == 0;
+    }
+
+    /// <summary>Records that this member lacks the policy, so that a candidate evaluates it. Returns false if that was known.</summary>
+    public bool RecordMissing(string policy)
+    {
+        if (!_missingPolicies.Add(policy))
+        {
+            return false;
+        }
+
+        _latest.Clear();
+        _pending.Clear();
+        scan.Invalidate();
+        return true;
+    }
+
+    /// <summary>Discards the election's evaluation, so that a late verdict is ignored.</summary>
+    public void Forget(string election)
+    {
+        if (_latest.Remove(election, out var evaluation))
+        {
+            _pending.Remove(evaluation.Id);
+        }
+    }
+
+    /// <summary>Resumes the deferred calls, repeats those whose <c>Wait</c> is old enough, and schedules the next round.</summary>
+    public void RequestDue(ClusterState state)
+    {
+        _batches.ResumeDeferred(hasPendingCalls: _pending.Count > 0);
+        var room = context.Now >= _nextRound ? RepeatsPerRound : 0;
+        while (room > 0 && _repeats.TryPeek(out var oldest) && context.Now >= oldest.DueAt)
+        {
+            _nextRound = context.Now + RoundInterval;
+            if (TryRepeat(state, _repeats.Dequeue().Evaluation))
+            {
+                room--;
+            }
+        }
+
+        if (_repeats.TryPeek(out var next))
+        {
+            context.Wake(next.DueAt > _nextRound ? next.DueAt : _nextRound);
+        }
+    }
+
+    private bool TryRepeat(ClusterState state, PolicyEvaluation evaluation)
+    {
+        if (_latest.GetValueOrDefault(evaluation.Election)?.Id != evaluation.Id)
+        {
+            return false;
+        }
+
+        // Only the committed state ends the repeats, because a planned change may never be committed.
+        if (!context.State.Elections.TryGetValue(evaluation.Election, out var committed)
+            || committed.Term > evaluation.Term
+            || committed.PolicyRevision > evaluation.PolicyRevision)
+        {
+            Forget(evaluation.Election);
+            return false;
+        }
+
+        if (state.Elections.GetValueOrDefault(evaluation.Election) is { IsVacant: true, Pause: null } election)
+        {
+            var input = InputOf(state, election);
+            if (evaluation.IsAbout(election, input))
+            {
+                Start(state, election, input, evaluation.Verdict);
+                return true;
+            }
+        }
+
+        // The verdict applies again when the pause ends or the candidates return.
+        _repeats.Enqueue(new Repeat(evaluation, context.Now + RepeatDelay));
+        return false;
+    }
+
+    private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, PromotionVerdict? wait = null)
+    {
+        var policy = election.Policy.Name;
+        var isMissing = _missingPolicies.Contains(policy);
+        var evaluation = new PolicyEvaluation(
+            context.NextId(), election.Name, election.Term, election.PolicyRevision, [.. input.Select(candidate => candidate.Session)])
+        {
+            Evaluator = isMissing ? FindEvaluator(input) : null,
+            Verdict = wait,
+
+            // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
+            OpensNoRequest = wait is not null && election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote,
+        };
+        Forget(election.Name);
+        _latest[election.Name] = evaluation;
+        _pending[evaluation.Id] = evaluation;
+
+        var found = evidence.Collect(state, election, Ranking.Of(state, election, candidates));
+        var about = new PromotionContext(election.Name, election.Term, found, election.History);
+        if (!isMissing)
+        {
+            context.Output(new CoordinatorOutput.EvaluatePolicy(evaluation.Id, policy, about));
+        }
+        else if (evaluation.Evaluator is { } evaluator)
+        {
+            context.Send(evaluator, new SessionMessage.EvaluatePolicy(evaluation.Id, policy, about));
+        }
+        else
+        {
+            var reason = $"the policy '{policy}' is not registered on the member that coordinates, " +
+                "and the candidates run an earlier release";
+            Complete(evaluation, PromotionVerdict.RequireApproval(reason));
+        }
+    }
+
+    private void Complete(PolicyEvaluation evaluation, PromotionVerdict verdict)
+    {
+        var completed = evaluation with { Verdict = evaluation.OpensNoRequest ? WithoutRequest(evaluation, verdict) : verdict };
+        _pending.Remove(evaluation.Id);
+        _latest[evaluation.Election] = completed;
+        scan.Invalidate(evaluation.Election);
+        if (completed.Verdict is { Kind: PromotionVerdictKind.Wait })
+        {
+            _repeats.Enqueue(new Repeat(completed, context.Now + RepeatDelay));
+        }
+    }
+
+    private static PromotionVerdict WithoutRequest(PolicyEvaluation evaluation, PromotionVerdict verdict) => verdict switch
+    {
+        { Kind: PromotionVerdictKind.RequireApproval } => PromotionVerdict.Wait(verdict.Reason ?? "its policy requires approval"),
+        { Member: { } choice } when evaluation.Candidates.All(session => session.Member != choice) =>
+            PromotionVerdict.Wait($"its policy chose {choice}, which cannot be promoted"),
+        _ => verdict,
+    };
+
+    /// <summary>Whether the evaluator's channel closed before the result arrived.</summary>
+    private bool IsLost(PolicyEvaluation evaluation) =>
+        _pending.ContainsKey(evaluation.Id) && evaluation.Evaluator is { } evaluator && !context.Links.Has(evaluator);
+
+    private IReadOnlyList<RankedCandidate> InputOf(ClusterState state, ElectionState election) =>
+        PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
+
+    private Link? FindEvaluator(IReadOnlyList<RankedCandidate> input) => input
+        .Select(candidate => candidate.Session)
+        .OrderBy(candidates.IsStarved)
+        .Select(context.Links.Of)
+        .FirstOrDefault(link => link is { HasPolicies: true });
+
+    private readonly record struct Repeat(PolicyEvaluation Evaluation, TimeSpan DueAt);
+}
