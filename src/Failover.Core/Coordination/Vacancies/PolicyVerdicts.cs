@@ -53,7 +53,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
         if (!_batches.TryAdd(election.Name))
         {
-            Forget(election.Name);
+            // The earlier evaluation is kept, because the next promotion may restore the order of its candidates.
             return null;
         }
 
