@@ -18,6 +18,8 @@ internal sealed class AlertScene
 
     public bool HasSession { get; set; } = true;
 
+    public string? Outage { get; set; }
+
     public bool IsStopping { get; set; }
 
     public string? Abandonment { get; set; }
@@ -39,6 +41,7 @@ internal sealed class AlertScene
                 Member = "n1",
                 Coordinator = Coordinator,
                 HasSession = HasSession,
+                Outage = Outage,
                 Index = state.Index,
                 Members = [],
                 Elections = new LazyList<ElectionStatus>(() => ElectionStatusMapping.Elections(state)),

@@ -58,11 +58,39 @@ public sealed class AlertWatchTests
 
         Assert.Equal(
             "orders has no leader (crash confirmed). No candidate is eligible, so promotion request 1 cannot be approved yet. " +
-            "No notification follows when a candidate appears: start a replica or make one eligible, then run 'failover approve orders'.",
+            "No notification follows when a candidate appears: start a replica or make one eligible, " +
+            "then run \"failover approve orders\". To see why, run: failover explain orders",
             Assert.Single(_scene.Until(0)).Text);
 
         _scene.State = withCandidate;
         Assert.Empty(_scene.Until(100));
+    }
+
+    [Fact]
+    public void A_request_and_its_escalation_name_the_command_and_state_the_number_of_operators_once()
+    {
+        const string Advice = "n3 is proposed. 2 operators must approve. To review and decide, run: failover approve orders";
+        _scene.ApprovalsNeeded = 2;
+        _scene.OpenRequest("orders");
+        Assert.EndsWith(Advice, Assert.Single(_scene.Until(0)).Text, StringComparison.Ordinal);
+
+        _scene.Escalate("orders");
+        Assert.EndsWith(Advice, Assert.Single(_scene.Until(1)).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(null, "without a majority.")]
+    [InlineData("n2 and n3 are not responding.", "without a majority. n2 and n3 are not responding.")]
+    [InlineData("No member to join: <!here>", @"without a majority. No member to join: \u{3c}!here\u{3e}")]
+    public void A_lost_majority_is_reported_with_its_cause_if_that_is_known(string? outage, string ending)
+    {
+        _scene.HasSession = false;
+        _scene.Outage = outage;
+
+        var alert = Assert.Single(_scene.Until(30));
+
+        Assert.Equal("shop/no-majority-after-7", alert.Id);
+        Assert.EndsWith(ending, alert.Text, StringComparison.Ordinal);
     }
 
     [Fact]

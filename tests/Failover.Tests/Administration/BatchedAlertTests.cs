@@ -67,8 +67,8 @@ public sealed class BatchedAlertTests
 
     [Theory]
     [InlineData("web1", "(web1 crashed): tenant~0.", "tenant~0")]
-    [InlineData("web1 web1", "(web1 crashed): tenant~0, tenant~1.", "--member web1")]
-    [InlineData("a b c d", "(a crashed; b crashed; c crashed; 1 more): tenant~0, tenant~1, tenant~2, tenant~3.", "--all")]
+    [InlineData("web1 web1", "(web1 crashed): tenant~0, tenant~1.", "'tenant~*' --member web1")]
+    [InlineData("a b c d", "(a crashed; b crashed; c crashed; 1 more): tenant~0, tenant~1, tenant~2, tenant~3.", "'tenant~*'")]
     public void Requests_are_reported_with_the_crashed_members_and_the_command(string leaders, string causes, string selection)
     {
         foreach (var (key, leader) in leaders.Split(' ').Index())
@@ -151,7 +151,7 @@ public sealed class BatchedAlertTests
 
         Assert.Equal(
             "tenant~*: 0 of 1 led. No candidate is eligible, so promotion cannot be approved yet for 1 election " +
-            $"({cause}): tenant~a. No notification follows when a candidate appears: {step}, then run 'failover approve tenant~a'. " +
+            $"({cause}): tenant~a. No notification follows when a candidate appears: {step}, then run \"failover approve tenant~a\". " +
             $"{advice}, run: failover explain tenant~a",
             Assert.Single(_scene.Until(0)).Text);
     }
@@ -166,7 +166,7 @@ public sealed class BatchedAlertTests
         var text = Assert.Single(_scene.Until(0)).Text;
 
         Assert.Contains("No candidate is eligible in 1 of them.", text, StringComparison.Ordinal);
-        Assert.EndsWith("approve tenant~b'. To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
+        Assert.EndsWith("approve tenant~b\". To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
     }
 
     [Fact]

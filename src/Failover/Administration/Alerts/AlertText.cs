@@ -18,7 +18,7 @@ internal static partial class AlertText
     public static string NameOf(string election) => WithoutMarkup(ElectionNames.Display(election));
 
     /// <summary>
-    /// Quotes a service's error. An alert leaves the cluster, so this masks more than the failed member did. A member of an earlier release
+    /// Quotes an error. An alert leaves the cluster, so this masks more than the failed member did. A member of an earlier release
     /// also sends its line breaks and credentials.
     /// </summary>
     public static string QuoteError(string error)

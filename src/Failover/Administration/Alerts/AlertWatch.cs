@@ -56,7 +56,7 @@ internal sealed class AlertWatch(TimeSpan delay)
         // The text names the recovery's term floor, so its hash is the same after a restart, and differs for another recovery.
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(abandonment)), 0, 4);
         var id = $"{status.ClusterId}/{status.Member}-abandoned-{hash}";
-        return [new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)];
+        return [new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, AlertText.WithoutMarkup(abandonment))];
     }
 
     private Alert[] ReportLoss(ClusterStatus status, TimeSpan now, bool isStopping)
@@ -74,6 +74,11 @@ internal sealed class AlertWatch(TimeSpan delay)
         _loss = _loss with { IsSent = true };
         var text = $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} "
             + $"for {ConfigurationProblems.Show(delay)}. Elections have no leader without a majority.";
+        if (status.Outage is { } outage)
+        {
+            text += $" {AlertText.QuoteError(outage)}";
+        }
+
         return [new Alert(_loss.Id, Alert.NoMajority, status.ClusterId, null, status.Member, text)];
     }
 

@@ -24,7 +24,8 @@ internal sealed class KeySourceAlertWatch(TimeSpan delay)
         var group = alike[0].Group;
         var alertEvent = alike[0].Kind == KeySourceProblemKind.Failing ? Alert.KeySourceFailing : Alert.KeyListEmpty;
         var id = $"{status.ClusterId}/{group}-{alertEvent}-{alike.Min(problem => problem.Since).ToUnixTimeMilliseconds()}";
-        return new Alert(id, alertEvent, status.ClusterId, NameSyntax.AllOf(group), status.Member, KeySourceText.Describe(alike));
+        var text = AlertText.WithoutMarkup(KeySourceText.Describe(alike));
+        return new Alert(id, alertEvent, status.ClusterId, NameSyntax.AllOf(group), status.Member, text);
     }
 
     /// <summary>A problem also ends when its members stop, so the text states whether the keys are served.</summary>

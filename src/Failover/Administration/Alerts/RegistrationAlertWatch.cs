@@ -33,12 +33,13 @@ internal sealed class RegistrationAlertWatch(TimeSpan delay)
     {
         var id = CreateId(status, state, alike[0]);
         var others = alike.Length == 1 ? "" : $" The same applies to at least {CountText.Of(alike.Length - 1, "other registration")}.";
-        return new Alert(id, Alert.RegistrationRejected, status.ClusterId, alike[0].Name, status.Member, alike[0].Describe() + others);
+        var text = AlertText.WithoutMarkup(alike[0].Describe()) + others;
+        return new Alert(id, Alert.RegistrationRejected, status.ClusterId, alike[0].Name, status.Member, text);
     }
 
     private static Alert DescribeEnd(Alert alert) => alert with
     {
         Event = Alert.RegistrationResolved,
-        Text = $"No registration for {alert.Election} is rejected for the reported reason any longer.",
+        Text = $"No registration for {AlertText.WithoutMarkup(alert.Election!)} is rejected for the reported reason any longer.",
     };
 }

@@ -21,7 +21,8 @@ internal sealed class StuckServiceAlertWatch
     {
         var first = ofMember[0];
         var id = $"{status.ClusterId}/{first.Member}-{Alert.ServiceStuck}-{first.Since.ToUnixTimeMilliseconds()}";
-        return new Alert(id, Alert.ServiceStuck, status.ClusterId, first.Election, status.Member, StuckServiceText.Describe(ofMember));
+        var text = AlertText.WithoutMarkup(StuckServiceText.Describe(ofMember));
+        return new Alert(id, Alert.ServiceStuck, status.ClusterId, first.Election, status.Member, text);
     }
 
     private static Alert DescribeEnd(ClusterStatus status, string member, Alert alert) => alert with

@@ -23,13 +23,13 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         var first = notice.Stages[0];
         ElectionStatus[] elections =
             [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems))];
+        var advice = AdviseOnCandidates(notice.Subject, elections) + DescribeOperators(elections)
+            + (AdviseOnObstacle(elections) ?? AdviseOnNextStep(notice.Subject, elections));
         if (!notice.IsBatch)
         {
-            var steps = AdviseOnCandidates(elections) + AdviseOnObstacle(elections);
-            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(elections[0]) + steps);
+            return Create(notice.Id, first.Event, notice.Subject, DescribeElection(elections[0]) + advice);
         }
 
-        var advice = AdviseOnCandidates(elections) + (AdviseOnObstacle(elections) ?? AdviseOnBatch(elections));
         var text = $"{DescribeSet(notice.Subject)} {DescribeBatch(first.Event, elections)}{advice}";
         return Create(notice.Id, first.Event, notice.Subject, text) with
         {
@@ -84,8 +84,7 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         var candidate = $"{request.Candidate?.Member} is proposed{ApprovalText.FailureSuffix(request)}";
         return request.IsEscalated
             ? $"{election.Name} has no leader ({cause}), and promotion request {request.Number} is still undecided: {candidate}."
-            : $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}."
-                + DescribeOperators([election]);
+            : $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}.";
     }
 
     private string DescribeSet(string name) =>
@@ -117,7 +116,7 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
     private static bool CanBeApproved(ElectionStatus election) => election is { Request.Candidate: not null, AwaitsKeySource: false };
 
     /// <summary>A request is reported once, so its notification must also name the step that follows when it has a candidate.</summary>
-    private static string AdviseOnCandidates(ElectionStatus[] elections)
+    private static string AdviseOnCandidates(string subject, ElectionStatus[] elections)
     {
         ElectionStatus[] blocked = [.. elections.Where(election => election.Request is not null && !CanBeApproved(election))];
         if (blocked.Length == 0)
@@ -127,7 +126,8 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
 
         var share = blocked.Length < elections.Length ? $" No candidate is eligible in {blocked.Length} of them." : "";
         var first = blocked.Any(election => election.AwaitsKeySource) ? "wait until the key source works" : ApprovalText.CandidateStep;
-        return $"{share} No notification follows when a candidate appears: {first}, then run 'failover approve {SelectionOf(blocked)}'.";
+        var approve = $"failover approve {SelectionOf(subject, blocked)}";
+        return $"{share} No notification follows when a candidate appears: {first}, then run \"{approve}\".";
     }
 
     /// <summary>
@@ -165,7 +165,7 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
             : null;
     }
 
-    private static string AdviseOnBatch(ElectionStatus[] elections)
+    private static string AdviseOnNextStep(string subject, ElectionStatus[] elections)
     {
         ElectionStatus[] approvable = [.. elections.Where(election => election.Pause is null && CanBeApproved(election))];
         if (approvable.Length == 0)
@@ -174,19 +174,25 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         }
 
         var candidate = ApprovalChoice.CandidateOption([.. approvable.Select(election => election.Request!)]);
-        return $"{DescribeOperators(approvable)} To review and decide, run: failover approve {SelectionOf(approvable)}{candidate}";
+        return $" To review and decide, run: failover approve {SelectionOf(subject, approvable)}{candidate}";
     }
 
-    private static string DescribeOperators(ElectionStatus[] approvable)
+    private static string DescribeOperators(ElectionStatus[] elections)
     {
-        var needed = approvable.Max(election => election.Request!.ApprovalsNeeded);
+        var needed = elections.Max(election => election.Request?.ApprovalsNeeded);
         return needed > 1 ? $" {needed} operators must approve." : "";
     }
 
-    private static string SelectionOf(ElectionStatus[] elections)
+    /// <summary>Stays within the subject, because other work may be waiting for a reason that the reader does not know.</summary>
+    private static string SelectionOf(string subject, ElectionStatus[] elections)
     {
-        var several = VacancySummary.SharedLeader(elections) is { } member ? $"--member {member}" : "--all";
-        return elections is [var only] ? only.Name : several;
+        if (elections is [var only])
+        {
+            return only.Name;
+        }
+
+        var set = NameSyntax.GroupOf(subject) is null ? subject : $"'{subject}'";
+        return VacancySummary.SharedLeader(elections) is { } member ? $"{set} --member {member}" : set;
     }
 
     private static string DescribePause(Pause pause)
