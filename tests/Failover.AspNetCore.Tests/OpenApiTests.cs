@@ -223,7 +223,7 @@ public sealed class OpenApiTests : IAsyncLifetime
             string[] omittedIfUnset =
             [
                 "automaticHandover", "partition", "group", "detectionMs", "awaitsKeySource", "serviceKeepsFailing", "hidesGroup",
-                "policyWaitsFor", "repeatedFailure",
+                "policyWaitsFor", "repeatedFailure", "periodicFailure", "repeatedLoss",
             ];
             var described = properties.EnumerateObject().Select(property => property.Name)
                 .Where(name => !omittedIfUnset.Contains(name) || value.TryGetProperty(name, out _));

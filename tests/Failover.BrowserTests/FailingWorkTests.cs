@@ -30,6 +30,7 @@ public sealed class FailingWorkTests(Chromium chromium)
         await Expect(view.Page.GetByText("The work of outbox keeps failing")).ToContainTextAsync("TimeoutException: no <b>database</b>");
         await Expect(view.Page.Locator("#total-elections")).ToContainTextAsync("1 failing");
         Assert.StartsWith("1 election failing", await view.Page.TitleAsync(), StringComparison.Ordinal);
+        await Expect(view.Page.GetByText("Last failure:")).ToContainTextAsync("n1 in term 32, at ");
     }
 
     [Fact]

@@ -20,7 +20,7 @@ internal sealed class SchemaRegistry
         typeof(Explanation), typeof(OperatorResult), typeof(PromotionPolicy), typeof(LeaderInfo), typeof(CandidateReport),
         typeof(Evidence), typeof(TermRecord), typeof(OperatorNote), typeof(Approval), typeof(HandOver), typeof(Pause),
         typeof(Quarantine), typeof(PassedOver), typeof(Sighting), typeof(Problem), typeof(ElectionTotals),
-        typeof(ElectionSelector), typeof(BalanceReport),
+        typeof(ElectionSelector), typeof(BalanceReport), typeof(RepeatedFailure),
     ];
 
     private readonly SortedDictionary<string, JsonNode> _schemas = new(StringComparer.Ordinal);

@@ -12,7 +12,7 @@ internal enum ElectionCondition
     /// <summary>It has no leader and no request.</summary>
     Vacant,
 
-    /// <summary>It has a leader, but its work keeps failing.</summary>
+    /// <summary>It has a leader, but its work keeps failing or losing its leader.</summary>
     Failing,
 
     /// <summary>It has a leader, but promotions are paused.</summary>

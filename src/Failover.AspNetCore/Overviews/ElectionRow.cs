@@ -76,7 +76,7 @@ internal sealed record ElectionRow
         { Request.IsEscalated: true } => ElectionCondition.Escalated,
         { Request: not null } => ElectionCondition.Requested,
         { Leader: null } => ElectionCondition.Vacant,
-        { RepeatedFailure: not null } => ElectionCondition.Failing,
+        _ when FailingWorkText.HasIncident(election) => ElectionCondition.Failing,
         { Pause: not null } => ElectionCondition.Paused,
         { HandOver: not null } => ElectionCondition.HandingOver,
         _ => ElectionCondition.Led,

@@ -32,7 +32,7 @@ internal sealed record Overview
     [Description("A message if the responding member's certificate expires soon or has expired, and otherwise null.")]
     public required string? CertificateWarning { get; init; }
 
-    [Description("Describes stuck leader services, and the first elections, partition sets and groups whose work keeps failing.")]
+    [Description("Describes stuck leader services, lost leaders, and the first elections, sets and groups that keep failing.")]
     public required IReadOnlyList<string> FailureWarnings { get; init; }
 
     [Description("Describes problems of key sources, rejected registrations, and names that differ only in case.")]

@@ -7,9 +7,14 @@ internal static class ElectionView
     public static Piece Note(ElectionStatus election)
     {
         List<string> notes = [];
-        if (election.RepeatedFailure is not null)
+        if (FailingWorkText.FailureOf(election) is not null)
         {
             notes.Add("keeps failing");
+        }
+
+        if (election.RepeatedLoss is not null)
+        {
+            notes.Add("keeps losing its leader");
         }
 
         if (election.Request is { } request)
@@ -58,9 +63,14 @@ internal static class ElectionView
             printer.Line("now: ", note);
         }
 
-        if (election.RepeatedFailure is { Error: { } error })
+        if (FailingWorkText.FailureOf(election) is { Error: { } error })
         {
             printer.Line("last error: ", Piece.Warning(error));
+        }
+
+        if (election.RepeatedLoss is { } loss)
+        {
+            printer.Line("last lost leader: ", Piece.Warning($"{loss.Member} ({VacancyText.WhileVacant(loss.Cause, loss.Error)})"));
         }
 
         foreach (var quarantine in election.Quarantined)

@@ -73,6 +73,8 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
     /// <summary>Whether a group of that name has an election. Case is ignored, as it is in commands.</summary>
     public bool HasGroup(string name) => _groups.ContainsKey(name);
 
+    public int CountInGroup(string name) => _groups.GetValueOrDefault(name);
+
     /// <summary>Returns the names of all elections that may differ in another table, which can be earlier, later or only planned.</summary>
     public HashSet<string> FindChanged(ElectionTable other)
     {

@@ -12,7 +12,7 @@ internal static class FailureHistory
     /// <summary>A service that ran for longer than this did not simply repeat its predecessor's failure.</summary>
     public static readonly TimeSpan ShortTerm = TimeSpan.FromMinutes(5);
 
-    /// <summary>The limit for the notification about an ordinary election, whose service may be a job on an hourly timer.</summary>
+    /// <summary>The limit for the incident of an ordinary election, whose service may be a job on an hourly timer.</summary>
     public static readonly TimeSpan SlowJobTerm = TimeSpan.FromMinutes(90);
 
     private static readonly TimeSpan MinTimeToLast = TimeSpan.FromMinutes(1);

@@ -1,13 +1,16 @@
 namespace Failover.Elections;
 
 /// <summary>
-/// Reads from an election's history whether it keeps losing its leader. A loss need not be the fault of the work, so it affects only a
-/// notification, unlike a failure in <see cref="FailureHistory"/>. Pure.
+/// Reads from an election's history whether it keeps losing its leader. A loss need not be the fault of the work, so it is only
+/// reported, whereas a failure in <see cref="FailureHistory"/> also affects ranking and balancing. Pure.
 /// </summary>
 internal static class LeaderLosses
 {
     /// <summary>Twice the failures of an incident, because one network fault or deployment can end several terms.</summary>
     private const int LossesPerIncident = 6;
+
+    /// <summary>All elections share one incident, which an application that was switched off would otherwise keep open forever.</summary>
+    private static readonly TimeSpan LongVacancy = TimeSpan.FromHours(1);
 
     /// <summary>Returns the latest loss if the current run of short terms has enough losses for an incident, and otherwise null.</summary>
     /// <param name="election">The election.</param>
@@ -15,7 +18,15 @@ internal static class LeaderLosses
     /// <param name="earlier">The caller's previous result, which preserves an incident whose losses have left the history.</param>
     public static EndedTerm? FindRepeated(ElectionState election, DateTimeOffset now, EndedTerm? earlier)
     {
-        if (!election.IsVacant && HasLasted(election.Since, now))
+        // If the coordinator's clock was set back, a term must not stay short until the clock has caught up.
+        var age = (now - election.Since).Duration();
+        if (age >= (election.IsVacant ? LongVacancy : FailureHistory.ShortTerm))
+        {
+            return null;
+        }
+
+        // Every status examines every election, and reading the causes is much cheaper than measuring the terms.
+        if (earlier is null && !IsLoss(election.Cause) && !election.History.Any(record => IsLoss(record.Cause)))
         {
             return null;
         }
@@ -25,12 +36,12 @@ internal static class LeaderLosses
         for (var index = EndedTerm.CountIn(election) - 1; index >= 0; index--)
         {
             var term = EndedTerm.At(election, index);
-            if (HasLasted(term.BeganAt, term.EndedAt))
+            if (term.Duration.Duration() >= FailureHistory.ShortTerm || FollowsLongVacancy(election, index + 1))
             {
                 return null;
             }
 
-            if (term.EndCause is VacancyCause.LeaseExpired or VacancyCause.SessionReplaced or VacancyCause.Unhealthy)
+            if (IsLoss(term.EndCause))
             {
                 latest ??= term;
                 losses++;
@@ -43,7 +54,7 @@ internal static class LeaderLosses
         }
 
         // A complete history needs no earlier result, which could be of a removed election with the same name.
-        if (earlier is null || election.History.Length < ElectionState.HistoryLength)
+        if (earlier is null || election.History.Length < ElectionState.HistoryLength || FollowsLongVacancy(election, 0))
         {
             return null;
         }
@@ -51,6 +62,9 @@ internal static class LeaderLosses
         return latest ?? earlier;
     }
 
-    /// <summary>If the coordinator's clock was set back, a term must not stay short until the clock has caught up.</summary>
-    private static bool HasLasted(DateTimeOffset beganAt, DateTimeOffset until) => (until - beganAt).Duration() >= FailureHistory.ShortTerm;
+    private static bool IsLoss(VacancyCause cause) =>
+        cause is VacancyCause.LeaseExpired or VacancyCause.SessionReplaced or VacancyCause.Unhealthy;
+
+    private static bool FollowsLongVacancy(ElectionState election, int index) =>
+        index < election.History.Length && election.History[index].VacantMs >= LongVacancy.TotalMilliseconds;
 }

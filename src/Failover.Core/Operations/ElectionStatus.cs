@@ -63,6 +63,20 @@ public sealed record ElectionStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RepeatedFailure? RepeatedFailure { get; init; }
 
+    /// <summary>
+    /// Set instead of <see cref="RepeatedFailure"/> when the service keeps failing at regular intervals of up to 90 minutes, as a job on a
+    /// timer does. Always null for a partition or a group's key, and while the responding member has no session.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RepeatedFailure? PeriodicFailure { get; init; }
+
+    /// <summary>
+    /// Set when six leaders were lost to expired leases, replaced sessions or failed health checks, until a term has lasted five minutes
+    /// or a vacancy an hour. Null otherwise, and while the responding member has no session.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RepeatedFailure? RepeatedLoss { get; init; }
+
     /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset Since { get; init; }
 

@@ -12,7 +12,10 @@ public sealed record Explanation
     /// <summary>The current term, or the last term during a vacancy.</summary>
     public required long Term { get; init; }
 
-    /// <summary>One sentence that explains why this member leads, or why there is no leader, and what would change that.</summary>
+    /// <summary>
+    /// One sentence that explains why this member leads, or why there is no leader, and what would change that. A second one follows if
+    /// the election keeps failing or losing its leader.
+    /// </summary>
     public required string Summary { get; init; }
 
     /// <summary>Additional details, one sentence each.</summary>

@@ -2,11 +2,14 @@ namespace Failover.Operations;
 
 /// <summary>
 /// The latest service failure of an election whose work keeps failing or, if its last three failures were crashes, the latest crash.
-/// Immutable.
+/// In <see cref="ElectionStatus.RepeatedLoss"/>, the latest loss of a leader. Immutable.
 /// </summary>
 public sealed record RepeatedFailure
 {
-    /// <summary>Either <see cref="VacancyCause.ServiceFailed"/> or <see cref="VacancyCause.CrashConfirmed"/>.</summary>
+    /// <summary>
+    /// Either <see cref="VacancyCause.ServiceFailed"/> or <see cref="VacancyCause.CrashConfirmed"/>, except in
+    /// <see cref="ElectionStatus.RepeatedLoss"/>.
+    /// </summary>
     public required VacancyCause Cause { get; init; }
 
     /// <summary>The member that was the leader.</summary>
@@ -15,6 +18,11 @@ public sealed record RepeatedFailure
     /// <summary>The term that the failure ended.</summary>
     public required long Term { get; init; }
 
-    /// <summary>The service's error, for display. Null after a crash, or if the cluster no longer retains it.</summary>
+    /// <summary>When that term ended, by the coordinator's wall clock. Null from a member of release 1.7 or earlier.</summary>
+    public DateTimeOffset? At { get; init; }
+
+    /// <summary>
+    /// The error of the service or the health check, for display. Null for any other cause, or if the cluster no longer retains it.
+    /// </summary>
     public string? Error { get; init; }
 }

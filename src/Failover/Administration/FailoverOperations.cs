@@ -250,7 +250,12 @@ internal sealed class FailoverOperations(
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            return await driver.ExplainAsync(election, linked.Token).ConfigureAwait(false);
+            var explanation = await driver.ExplainAsync(election, linked.Token).ConfigureAwait(false);
+
+            // Added here and not by the coordinator, so that the explanation agrees with this member's status.
+            return explanation is not null && FindElection(election) is { } status
+                ? FailingWorkText.AddTo(explanation, status)
+                : explanation;
         }
         catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
         {

@@ -27,6 +27,7 @@ internal static class ElectionStatusMapping
     {
         var vacancy = VacancyReport.Of(state, election, keySources);
         var configured = ConfiguredPolicy.Of(state, election);
+        var failure = failures?.Find(election);
         return new ElectionStatus
         {
             Name = election.Name,
@@ -36,7 +37,9 @@ internal static class ElectionStatusMapping
             NextStep = vacancy?.NextStep,
             AwaitsKeySource = VacancyReport.AwaitsKeySource(state, election, keySources),
             ServiceKeepsFailing = VacancyReport.HasServiceFailedRepeatedly(election),
-            RepeatedFailure = failures?.Find(election),
+            RepeatedFailure = failure,
+            PeriodicFailure = failure is null ? failures?.FindPeriodic(election) : null,
+            RepeatedLoss = failures?.FindLoss(election),
             Term = election.Term,
             Leader = election.Leader is { } leader
                 ? new LeaderInfo(leader.Member, leader.Incarnation, state.Find(leader)?.Address, LabelsOf(state.Find(leader)))

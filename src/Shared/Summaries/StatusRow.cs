@@ -8,7 +8,7 @@ internal sealed record StatusRow(ElectionStatus? Election, SetSummary? Set)
         { Request.IsEscalated: true } => ElectionUrgency.Escalated,
         { Leader: null, Request: null } => ElectionUrgency.Vacant,
         { Leader: null } => ElectionUrgency.Requested,
-        { RepeatedFailure: not null } => ElectionUrgency.Noteworthy,
+        _ when FailingWorkText.HasIncident(election) => ElectionUrgency.Noteworthy,
         { Request: not null } or { HandOver: not null } or { Pause: not null } => ElectionUrgency.Noteworthy,
         { ConfiguredPolicy: { } configured } when configured != election.Policy => ElectionUrgency.Noteworthy,
         _ => ElectionUrgency.None,

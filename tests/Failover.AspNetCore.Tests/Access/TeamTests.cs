@@ -31,6 +31,30 @@ public sealed class TeamTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
+    [Theory]
+    [InlineData("/failover/status?summary=worst")]
+    [InlineData("/failover/overview")]
+    public async Task Warnings_about_failing_work_neither_name_nor_count_hidden_elections(string path)
+    {
+        var failure = new RepeatedFailure { Cause = VacancyCause.ServiceFailed, Member = "n1", Term = 6, At = DateTimeOffset.UnixEpoch };
+        var loss = failure with { Cause = VacancyCause.LeaseExpired };
+        _host.Operations.Change(status => status with
+        {
+            Elections =
+            [
+                .. Enumerable.Range(0, 5).Select(number => $"{Hidden}{number}").Append("orders")
+                    .Select(name => status.Elections[0] with { Name = name, PeriodicFailure = failure, RepeatedLoss = loss }),
+            ],
+        });
+
+        var (_, body) = await AskAsync("GET", path, Teams.Orders);
+
+        Assert.Contains("1 election keeps losing its leader", body, StringComparison.Ordinal);
+        Assert.Contains("The work of orders keeps failing", body, StringComparison.Ordinal);
+        Assert.DoesNotContain(Hidden, body, StringComparison.Ordinal);
+        Assert.DoesNotContain("more elections", body, StringComparison.Ordinal);
+    }
+
     /// <summary>All routes of the table, so that the next one cannot be forgotten.</summary>
     [Fact]
     public async Task No_endpoint_reveals_a_hidden_election()

@@ -8,6 +8,7 @@ public sealed class LeaderLossAlertTests
 {
     private const string Id = "shop/leader-losses-e3b0c442";
     private const int FiveMinutes = 300;
+    private const int Hour = 3_600;
 
     private readonly ServiceAlertScene _scene = new();
 
@@ -18,11 +19,12 @@ public sealed class LeaderLossAlertTests
     public void The_sixth_loss_opens_one_incident_that_a_term_of_five_minutes_resolves(VacancyCause cause, int seconds, string causeText)
     {
         _scene.RunTerms(seconds, Enumerable.Repeat(cause, 6));
+        var time = _scene.TimeText;
         Assert.Empty(_scene.Sent);
         _scene.Pass(1);
         Assert.Equal(
-            $"1 election keeps losing its leader. Most recently, outbox lost w3 in term 6 ({causeText}). Check that member's log. "
-                + "To see the terms, run: failover elections outbox",
+            $"1 election keeps losing its leader. Most recently, outbox lost w3 in term 6 at {time} ({causeText}). "
+                + "Check that member's log. To see the terms, run: failover elections outbox",
             Assert.Single(_scene.Sent).Text);
 
         _scene.RunTerms(seconds, Enumerable.Repeat(cause, 40));
@@ -59,15 +61,49 @@ public sealed class LeaderLossAlertTests
     }
 
     [Fact]
-    public void A_long_vacancy_as_under_operator_approval_neither_resets_the_count_nor_resolves_the_incident()
+    public void A_vacancy_of_less_than_an_hour_as_under_operator_approval_neither_resets_the_count_nor_resolves_the_incident()
     {
         for (var term = 0; term < 6; term++)
         {
             _scene.Expire(terms: 1);
-            _scene.Pass(3_600);
+            _scene.Pass(Hour - 1);
         }
 
         AssertSent("n1 service-failing");
+    }
+
+    [Fact]
+    public void An_application_that_was_switched_off_does_not_silence_the_losses_of_another()
+    {
+        _scene.Expire(terms: 6);
+        _scene.Pass(Hour);
+        AssertSent("n1 service-failing", "n1 service-resolved");
+        Assert.Contains("has had no leader for an hour", _scene.Sent[1].Text, StringComparison.Ordinal);
+
+        _scene.Elections = ["invoices"];
+        _scene.Expire(terms: 6);
+        _scene.Pass(1);
+        Assert.Equal(["invoices"], Assert.Single(_scene.Sent.Skip(2)).Elections!);
+    }
+
+    /// <summary>The watch misses the vacancy itself, so it still remembers a loss. With 31 terms, the history begins after it.</summary>
+    [Theory]
+    [InlineData(6, 0)]
+    [InlineData(40, 0)]
+    [InlineData(40, 31)]
+    public void Losses_before_a_vacancy_of_an_hour_never_count_again(int losses, int unobservedTerms)
+    {
+        _scene.Expire(losses);
+        _scene.Pass(1);
+        _scene.Skip(TimeSpan.FromSeconds(Hour));
+        _scene.RunTerms(0, Enumerable.Repeat(Resigned, unobservedTerms));
+        _scene.Expire(terms: 5);
+        _scene.Pass(1);
+        AssertSent("n1 service-failing", "n1 service-resolved");
+
+        _scene.Expire(terms: 1);
+        _scene.Pass(1);
+        AssertSent("n1 service-failing", "n1 service-resolved", "n1 service-failing");
     }
 
     [Fact]

@@ -1,5 +1,7 @@
+using System.Globalization;
 using Failover.Administration;
 using Failover.Elections;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Sessions;
 
@@ -25,6 +27,15 @@ internal sealed class ServiceAlertScene
     public string[] Elections { get; set; } = ["outbox"];
 
     public List<Alert> Sent { get; } = [];
+
+    /// <summary>The <see cref="ClusterTime"/> as the texts show it.</summary>
+    public string TimeText => ClusterTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+
+    /// <summary>The status that an operator would receive now.</summary>
+    public ClusterStatus Status => StatusOf("n1") with
+    {
+        Elections = ElectionStatusMapping.Elections(State, failures: new RepeatedFailureReader(State, ClusterTime)),
+    };
 
     public void Restart(string member) => _watches[member] = new ServiceAlertWatch();
 

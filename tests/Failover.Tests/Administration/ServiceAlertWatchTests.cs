@@ -20,13 +20,14 @@ public sealed class ServiceAlertWatchTests
     public void The_third_failure_opens_one_incident_that_a_lasting_term_resolves(int failsAfter, int lastsAfter)
     {
         _scene.Fail(terms: 3, failsAfter);
+        var time = _scene.TimeText;
         Assert.Empty(_scene.Sent);
         _scene.Pass(1);
         _scene.Fail(terms: 70, failsAfter);
         _scene.Pass(3_600);
         _scene.Lead(lastsAfter - 1);
         Assert.Equal(
-            "The work of outbox keeps failing, most recently on w3 in term 3: leader service Relay failed: PostgresException: 28P01. "
+            $"The work of outbox keeps failing, most recently at {time} on w3 in term 3: {_scene.Error}. "
                 + "To see its terms, run: failover elections outbox",
             Assert.Single(_scene.Sent).Text);
 
@@ -46,14 +47,15 @@ public sealed class ServiceAlertWatchTests
     }
 
     [Fact]
-    public void Slow_failures_are_reported_only_for_an_ordinary_election_and_not_in_the_status()
+    public void Slow_failures_are_reported_only_for_an_ordinary_election_and_do_not_fail_the_check()
     {
         _scene.Elections = ["outbox", "tenant~acme"];
         _scene.Fail(terms: 3, seconds: 600);
         _scene.Lead(1);
 
         Assert.Equal("outbox", Assert.Single(_scene.Sent).Election);
-        Assert.Null(new RepeatedFailureReader(_scene.State, _scene.ClusterTime).Find(_scene.State.Elections["outbox"]));
+        Assert.All(_scene.Status.Elections, election => Assert.Null(election.RepeatedFailure));
+        Assert.Equal([_scene.Error, null], _scene.Status.Elections.Select(election => election.PeriodicFailure?.Error));
     }
 
     [Fact]
@@ -162,6 +164,8 @@ public sealed class ServiceAlertWatchTests
     [Fact]
     public void A_group_has_one_incident_until_its_last_failing_key_is_removed()
     {
+        _scene.Elections = [.. Enumerable.Range(0, 200).Select(key => $"tenant~healthy{key}")];
+        _scene.Lead(1);
         string[] keys = [.. Enumerable.Range(100, 150).Select(key => $"tenant~{key}")];
         _scene.Elections = keys;
         _scene.Fail(terms: 4);
@@ -173,12 +177,12 @@ public sealed class ServiceAlertWatchTests
         var alert = Assert.Single(_scene.Sent);
         Assert.Equal(150, alert.Count);
         Assert.Equal(keys.Take(100), alert.Elections);
-        Assert.StartsWith("tenant~* is failing in 150 elections. The work of tenant~100 keeps", alert.Text, StringComparison.Ordinal);
+        Assert.StartsWith("tenant~* is failing in 150 elections so far. The work of tenant~100 ", alert.Text, StringComparison.Ordinal);
 
         _scene.State = _scene.State with { Elections = _scene.State.Elections.Without("tenant~late") };
         _scene.Pass(1);
-        AssertSentForOneId("n1 service-failing", "n1 service-resolved");
-        Assert.Equal("The work of tenant~* has stopped failing: 150 of 150 led.", _scene.Sent[1].Text);
+        Assert.Contains(alert.Id, Assert.Single(_scene.Sent.Skip(1)).Ends!);
+        Assert.Equal("The work of tenant~* has stopped failing: 350 of 350 led.", _scene.Sent[1].Text);
     }
 
     [Theory]

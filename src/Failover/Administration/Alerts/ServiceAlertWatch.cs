@@ -6,21 +6,23 @@ namespace Failover.Administration;
 
 /// <summary>
 /// Decides when this member reports work that keeps failing, and its recovery. Every member tracks the incidents, and the coordinator
-/// reports them. A partition set or group has one incident for all its elections. Elections that keep losing their leader share one
-/// additional incident, because the causes affect whole members.
+/// reports them.
 /// </summary>
 internal sealed class ServiceAlertWatch
 {
+    private static readonly Topic LossTopic = new(ServiceIncidentKind.LeaderLosses, ServiceIncident.AllElections);
+
     /// <summary>By election. Each is in <see cref="ServiceIncident.Failing"/> of its subject's incident.</summary>
     private readonly Dictionary<string, FailingElection> _failing = new(StringComparer.Ordinal);
 
     /// <summary>The latest loss of each election in the incident of <see cref="ServiceIncident.AllElections"/>.</summary>
     private readonly Dictionary<string, EndedTerm> _losses = new(StringComparer.Ordinal);
 
-    /// <summary>By subject. One that has ended is kept until a coordinator has had time to resolve it.</summary>
-    private readonly Dictionary<string, ServiceIncident> _incidents = new(StringComparer.Ordinal);
+    /// <summary>An incident that has ended is kept until a coordinator has had time to resolve it.</summary>
+    private readonly Dictionary<Topic, ServiceIncident> _incidents = [];
 
     private ElectionTable _examined = ElectionTable.Empty;
+    private bool _hasEvaluated;
     private string? _coordinator;
     private TimeSpan _coordinatorSince;
 
@@ -53,7 +55,13 @@ internal sealed class ServiceAlertWatch
             ExamineLosses(name, state, clusterTime, now);
         }
 
+        foreach (var ofSet in _incidents.Values.Where(incident => incident is { Kind: ServiceIncidentKind.Set, EndedAt: null }).ToArray())
+        {
+            ExamineShare(ofSet, state, now);
+        }
+
         _examined = state.Elections;
+        _hasEvaluated = true;
         return Report(status, state, reader, now);
     }
 
@@ -64,16 +72,15 @@ internal sealed class ServiceAlertWatch
             known.Incident.Failing.Remove(name);
         }
 
-        // Among many partitions or keys, some would reach three slow failures by chance.
-        var subject = state.BalanceScopeOf(name) is { Length: > 0 } set ? set : name;
-        var limit = subject == name ? FailureHistory.SlowJobTerm : FailureHistory.ShortTerm;
-        if (!state.Elections.TryGetValue(name, out var election)
-            || reader.FindIncident(election, limit, known?.Failures) is not { } failures)
+        if (!state.Elections.TryGetValue(name, out var election) || reader.FindIncident(election, known?.Failures) is not { } failures)
         {
             return;
         }
 
-        var incident = AddToIncident(subject, name, failures.LastFailure, now);
+        var topic = state.BalanceScopeOf(name) is { Length: > 0 } set
+            ? new Topic(ServiceIncidentKind.Set, set)
+            : new Topic(ServiceIncidentKind.Election, name);
+        var incident = AddToIncident(topic, name, failures.LastFailure, now);
         _failing.Add(name, new FailingElection(incident, failures));
     }
 
@@ -83,20 +90,44 @@ internal sealed class ServiceAlertWatch
         if (state.Elections.TryGetValue(name, out var election) && LeaderLosses.FindRepeated(election, clusterTime, earlier) is { } loss)
         {
             _losses[name] = loss;
-            AddToIncident(ServiceIncident.AllElections, name, loss, now);
+            AddToIncident(LossTopic, name, loss, now);
         }
         else if (_losses.Remove(name))
         {
-            _incidents[ServiceIncident.AllElections].Failing.Remove(name);
+            _incidents[LossTopic].Failing.Remove(name);
         }
     }
 
-    private ServiceIncident AddToIncident(string subject, string election, EndedTerm latest, TimeSpan now)
+    /// <summary>Opens or ends the second incident of a partition set or group.</summary>
+    private void ExamineShare(ServiceIncident ofSet, ClusterState state, TimeSpan now)
     {
-        if (!_incidents.TryGetValue(subject, out var incident) || incident.EndedAt is not null)
+        var share = FailingShare.Of(ofSet, state);
+        var topic = new Topic(ServiceIncidentKind.MostOfSet, ofSet.Subject);
+        var incident = FindOpen(topic);
+
+        // A member that starts between the two thresholds cannot know whether an alert was sent.
+        var isPresumed = !_hasEvaluated && !share.IsSmall && !share.IsLarge;
+        if (isPresumed || (share.IsLarge && incident is null or { IsPresumed: true }))
         {
-            incident = new ServiceIncident(subject, now);
-            _incidents[subject] = incident;
+            incident = new ServiceIncident(topic.Kind, topic.Subject, now) { Failing = ofSet.Failing, IsPresumed = isPresumed };
+            _incidents[topic] = incident;
+        }
+
+        if (incident is not null)
+        {
+            incident.LastFailedAt = ofSet.LastFailedAt;
+            incident.EndedAt = share.IsSmall ? now : null;
+        }
+    }
+
+    private ServiceIncident? FindOpen(Topic topic) => _incidents.GetValueOrDefault(topic) is { EndedAt: null } incident ? incident : null;
+
+    private ServiceIncident AddToIncident(Topic topic, string election, EndedTerm latest, TimeSpan now)
+    {
+        if (FindOpen(topic) is not { } incident)
+        {
+            incident = new ServiceIncident(topic.Kind, topic.Subject, now);
+            _incidents[topic] = incident;
         }
 
         incident.Failing.Add(election);
@@ -113,39 +144,39 @@ internal sealed class ServiceAlertWatch
         var isCoordinator = status.Coordinator == status.Member;
         var writer = new ServiceAlertWriter(status, state);
         List<Alert> alerts = [];
-        foreach (var (subject, incident) in _incidents)
+        foreach (var (topic, incident) in _incidents.OrderBy(known => known.Key.Kind).ToArray())
         {
             if (incident.Failing.Count == 0)
             {
-                // The sender also resolves its alert, because the current coordinator may have started after the incident.
                 incident.EndedAt ??= now;
+            }
+
+            if (incident.EndedAt is { } endedAt)
+            {
+                // The sender also resolves its alert, because the current coordinator may have started after the incident.
                 if (isCoordinator || incident.IsSent)
                 {
                     alerts.Add(writer.CreateResolution(incident));
-                    _incidents.Remove(subject);
+                    _incidents.Remove(topic);
                 }
-                else if (HasCoordinatorHadTime(incident.EndedAt.Value, now))
+                else if (HasCoordinatorHadTime(endedAt, now))
                 {
-                    _incidents.Remove(subject);
+                    _incidents.Remove(topic);
                 }
             }
-            else if (incident.IsLeaderLoss)
+            else if (!isCoordinator)
             {
-                // Every coordinator sends this alert, because its predecessor may have run a release that does not.
-                if (isCoordinator && !incident.IsSent)
-                {
-                    incident.IsSent = true;
-                    alerts.Add(writer.CreateLossAlert(incident, _losses));
-                }
+                // Every coordinator sends the other kinds, because its predecessor may have run a release that does not.
+                var isSentByAllReleases = incident.Kind is ServiceIncidentKind.Election or ServiceIncidentKind.Set;
+                incident.IsReported |= isSentByAllReleases && HasCoordinatorHadTime(incident.OpenedAt, now);
             }
-            else if (!incident.IsReported)
+            else if (!incident.IsReported && !incident.IsPresumed)
             {
-                incident.IsSent = isCoordinator;
-                incident.IsReported = isCoordinator || HasCoordinatorHadTime(incident.OpenedAt, now);
-                if (isCoordinator)
-                {
-                    alerts.Add(writer.CreateAlert(incident, name => reader.Describe(state.Elections[name], _failing[name].Failures)));
-                }
+                incident.IsReported = true;
+                incident.IsSent = true;
+                alerts.Add(topic == LossTopic
+                    ? writer.CreateLossAlert(incident, name => reader.Describe(state.Elections[name], _losses[name]))
+                    : writer.CreateAlert(incident, name => reader.Describe(state.Elections[name], _failing[name].Failures)));
             }
         }
 
@@ -154,6 +185,8 @@ internal sealed class ServiceAlertWatch
 
     private bool HasCoordinatorHadTime(TimeSpan dueAt, TimeSpan now) =>
         now >= dueAt + AlertWatch.Window && now >= _coordinatorSince + AlertWatch.Window;
+
+    private readonly record struct Topic(ServiceIncidentKind Kind, string Subject);
 
     private sealed record FailingElection(ServiceIncident Incident, FailureIncident Failures);
 }

@@ -1,10 +1,7 @@
 namespace Failover.Administration;
 
-/// <summary>
-/// A period in which the work of an election, or of any election of a partition set or group, keeps failing, or in which any election of
-/// the cluster keeps losing its leader.
-/// </summary>
-internal sealed class ServiceIncident(string subject, TimeSpan openedAt)
+/// <summary>A period of failing work, which has one alert and one resolution.</summary>
+internal sealed class ServiceIncident(ServiceIncidentKind kind, string subject, TimeSpan openedAt)
 {
     /// <summary>The subject of the incident for lost leaders. No election can have this name.</summary>
     public const string AllElections = "*";
@@ -12,12 +9,15 @@ internal sealed class ServiceIncident(string subject, TimeSpan openedAt)
     /// <summary>The election, its partition set or group, or <see cref="AllElections"/>.</summary>
     public string Subject => subject;
 
-    public bool IsLeaderLoss => subject == AllElections;
+    public ServiceIncidentKind Kind => kind;
 
     public TimeSpan OpenedAt => openedAt;
 
-    /// <summary>The elections that are failing now. The incident is over when there are none.</summary>
-    public HashSet<string> Failing { get; } = new(StringComparer.Ordinal);
+    /// <summary>The elections that are failing now. Both incidents of a set or group share this instance.</summary>
+    public HashSet<string> Failing { get; init; } = new(StringComparer.Ordinal);
+
+    /// <summary>Whether this member only presumes that the incident opened before it started, and so only resolves it.</summary>
+    public bool IsPresumed { get; init; }
 
     /// <summary>The replicated time of the latest failure, which identifies the resolution.</summary>
     public DateTimeOffset LastFailedAt { get; set; }

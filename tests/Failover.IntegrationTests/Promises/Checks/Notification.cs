@@ -5,6 +5,11 @@ namespace Failover.IntegrationTests.Promises.Checks;
 /// <summary>A request body that the webhook received.</summary>
 internal sealed record Notification(DateTimeOffset At, string Id, string Event)
 {
+    public string Text { get; init; } = "";
+
+    /// <summary>The election, partition set or group that it is about, or null.</summary>
+    public string? Election { get; init; }
+
     /// <summary>The elections that it names.</summary>
     public IReadOnlyList<string> Elections { get; init; } = [];
 
@@ -26,9 +31,14 @@ internal sealed record Notification(DateTimeOffset At, string Id, string Event)
     /// <summary>The ids of the notifications that it resolves.</summary>
     public IReadOnlyList<string> Ends { get; init; } = [];
 
+    /// <summary>Whether an id belongs to the second incident of a partition set or group.</summary>
+    public static bool IsAboutMostOfSet(string id) => id.Contains("-mostly-failing-", StringComparison.Ordinal);
+
     public static Notification Parse(JsonElement body, DateTimeOffset at) =>
         new(at, body.GetProperty("id").GetString()!, body.GetProperty("event").GetString()!)
         {
+            Text = ReadAll(body, "text").FirstOrDefault(""),
+            Election = ReadAll(body, "election").FirstOrDefault(),
             Elections = ReadAll(body, body.TryGetProperty("elections", out _) ? "elections" : "election"),
             IsTruncated = body.TryGetProperty("count", out var count) && count.GetInt32() > ReadAll(body, "elections").Length,
             Member = body.GetProperty("member").GetString()!,

@@ -36,7 +36,9 @@ internal static class NotificationChecker
         HashSet<string> sent = [];
         foreach (var notification in notifications)
         {
-            if (notification.Ends.FirstOrDefault(id => !sent.Contains(id)) is { } unknown
+            // The resolution of a set's first incident always ends the second as well.
+            var ends = notification.Ends.Where((id, index) => index == 0 || !Notification.IsAboutMostOfSet(id));
+            if (ends.FirstOrDefault(id => !sent.Contains(id)) is { } unknown
                 && !(hasCoordinatorChanged && MayBeInherited(notification, vacancies)))
             {
                 yield return $"{notification.Event} ends {unknown}, which was never sent";

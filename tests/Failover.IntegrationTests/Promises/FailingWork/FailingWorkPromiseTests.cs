@@ -76,10 +76,12 @@ public sealed class FailingWorkPromiseTests(ITestOutputHelper output)
         }
 
         Assert.Equal("service-resolved", cluster.Notifications[^1].Event);
-        Assert.Equal([alert.Id], cluster.Notifications[^1].Ends!);
+        Assert.Equal(alert.Id, cluster.Notifications[^1].Ends![0]);
         Assert.All(cluster.Work.Values, work => Assert.InRange(work[^1], cluster.Now - 1, cluster.Now));
         cluster.Run(2 * Minute);
         Assert.Equal(2, cluster.Notifications.Count);
+        string[] secondIncident = workCase.Kind == WorkloadKind.Election ? [] : ["service-failing", "service-resolved"];
+        Assert.Equal(secondIncident, cluster.EventsAboutMostOfSet);
     }
 
     private void CheckPlacement(WorkCase workCase, int broken)

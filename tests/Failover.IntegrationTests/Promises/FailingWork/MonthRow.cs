@@ -44,6 +44,11 @@ internal sealed class MonthRow
 
     public IEnumerable<string> ServiceEvents => _cluster.Notifications.Select(alert => alert.Event);
 
+    public IEnumerable<string> EventsAboutMostOfSet => _cluster.EventsAboutMostOfSet;
+
+    /// <summary>Whether an incident concerns a partition set. Unconfirmed crashes are lost leaders, which concern the cluster.</summary>
+    public bool ReportsSet => _case is { Kind: not WorkloadKind.Election, ConfirmsCrashes: true };
+
     public bool EndsGreen => _cluster.Monitor.IsGreen;
 
     public int SecondsUntilResumed => Math.Max(0, _cluster.LastInterruptedAt - _endedAt);
@@ -69,5 +74,6 @@ internal sealed class MonthRow
     }
 
     private IEnumerable<int> TimesOf(string alertEvent) =>
-        _cluster.Monitor.Sent.Where(sent => sent.Alert.Event == alertEvent).Select(sent => sent.At);
+        _cluster.Monitor.Sent.Where(sent => sent.Alert.Event == alertEvent && !Notification.IsAboutMostOfSet(sent.Alert.Id))
+            .Select(sent => sent.At);
 }

@@ -45,6 +45,7 @@ public sealed class OrdinaryMonthTests(ITestOutputHelper output)
     {
         string[] expected = row.Situation.IsIncident ? [Alert.ServiceFailing, Alert.ServiceResolved] : [];
         Assert.Equal(expected, row.ServiceEvents);
+        Assert.Equal(row.ReportsSet ? expected : [], row.EventsAboutMostOfSet);
         Assert.True(row.EndsGreen, "A notification was never resolved, or the check still fails.");
         Assert.InRange(row.SecondsUntilResumed, 0, MaxSecondsUntilResumed);
         Assert.InRange(row.SecondsUntilEven, 0, MaxSecondsUntilEven);

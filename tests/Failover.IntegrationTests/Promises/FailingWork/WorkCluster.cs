@@ -67,9 +67,15 @@ internal sealed class WorkCluster
 
     public WorkMonitor Monitor { get; } = new();
 
-    /// <summary>The notifications about failing work.</summary>
+    /// <summary>The notifications about failing work, except <see cref="EventsAboutMostOfSet"/>.</summary>
     public List<Alert> Notifications =>
-        [.. Monitor.Sent.Select(sent => sent.Alert).Where(alert => alert.Event is Alert.ServiceFailing or Alert.ServiceResolved)];
+    [
+        .. Monitor.Sent.Select(sent => sent.Alert)
+            .Where(alert => alert.Event is Alert.ServiceFailing or Alert.ServiceResolved && !Notification.IsAboutMostOfSet(alert.Id)),
+    ];
+
+    public IEnumerable<string> EventsAboutMostOfSet =>
+        Monitor.Sent.Where(sent => Notification.IsAboutMostOfSet(sent.Alert.Id)).Select(sent => sent.Alert.Event);
 
     /// <summary>The number of terms that every election has had.</summary>
     public long Terms => _cluster.Log.State.Elections.Values.Min(election => election.Term);

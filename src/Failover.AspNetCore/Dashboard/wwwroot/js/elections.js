@@ -12,6 +12,11 @@ import { causeOf, count, duration, policyOf, session, timeOf, timeoutActionOf, v
 export const commandButton = (name, act, text, { kind, isOff } = {}) => h('button',
   { type: 'button', class: kind, ...forElection(name, isOff), 'aria-label': `${text}: ${displayName(name)}`, 'data-key': act, 'data-act': act, 'data-election': name }, text);
 
+const failedTerm = (label, failure) => (failure
+  ? h('p', { class: 'small' }, `${label}: `, bdi(failure.member), ` in term ${failure.term}`, failure.at ? [', at ', time(failure.at)] : null,
+    ' (', bdi(failure.error ?? causeOf(failure.cause)), ').')
+  : null);
+
 /** The content of an expanded row. Without a majority there is no leader, whatever the last known state. */
 export const electionDetails = (election, { outage, members }, times) => [
   outage || election.leader ? null : election.request ? requestCard(election) : vacancyCard(election),
@@ -19,7 +24,8 @@ export const electionDetails = (election, { outage, members }, times) => [
     outage ? h('p', null, h('span', { class: 'vacant' }, 'No member can lead'), ' without a majority.')
       : election.leader ? h('p', null, h('strong', { class: 'current' }, bdi(election.leader.member)), ` leads in term ${election.term}, since `, time(election.since), '.')
         : null,
-    election.repeatedFailure?.error ? h('p', { class: 'small' }, 'Last error: ', bdi(election.repeatedFailure.error)) : null,
+    failedTerm('Last failure', election.repeatedFailure ?? election.periodicFailure),
+    failedTerm('Last lost leader', election.repeatedLoss),
     notes(election).map(note => h('p', { class: 'small' }, note)),
     timeline(election, members, times),
     commandsOf(election, Boolean(outage)),

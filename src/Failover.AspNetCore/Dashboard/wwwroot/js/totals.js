@@ -24,10 +24,10 @@ export function titleOf(status) {
 /** The four tiles. */
 export const totalTiles = status => [electionsTile(status), requestsTile(status), votersTile(status), membersTile(status)];
 
-function electionsTile({ totals: { elections, led, paused, failing }, registrationWarnings }) {
+function electionsTile({ totals: { elections, led, paused, failing }, registrationWarnings, failureWarnings }) {
   const vacant = elections - led;
   const note = vacant > 0 ? `${figure(vacant)} without a leader` : failing > 0 ? `${figure(failing)} failing` : elections > 0 ? 'No vacancies' : 'No elections';
-  const kind = vacant > 0 || failing > 0 ? 'bad' : elections > 0 ? 'good' : registrationWarnings?.length > 0 ? 'warn' : 'plain';
+  const kind = vacant > 0 || failing > 0 ? 'bad' : failureWarnings?.length > 0 ? 'warn' : elections > 0 ? 'good' : registrationWarnings?.length > 0 ? 'warn' : 'plain';
   return tile('elections', 'Elections led', kind, ratio(led, elections),
     paused > 0 ? `${note}, ${figure(paused)} paused` : note, meter(led, elections));
 }
