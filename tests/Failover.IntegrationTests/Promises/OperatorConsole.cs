@@ -62,6 +62,15 @@ internal sealed class OperatorConsole : IAsyncDisposable
         return new StatusCheckRun(run.ExitCode, run.Output);
     }
 
+    /// <summary>Reads the dashboard's data from a member.</summary>
+    public async Task<JsonElement> ReadOverviewAsync(IFailoverOperations member)
+    {
+        _queried = member;
+        using var client = new HttpClient();
+        client.DefaultRequestHeaders.Authorization = new(NameAsToken.Name, Operators.Names[0]);
+        return JsonElement.Parse(await client.GetStringAsync(new Uri($"{_server.Urls.Single()}/failover/overview")));
+    }
+
     /// <summary>Runs the CLI against a member, as an operator. Only one command may run at a time.</summary>
     public async Task<CliRun> RunAsync(IFailoverOperations member, string actor, string[] arguments)
     {
