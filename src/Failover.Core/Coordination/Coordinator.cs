@@ -379,6 +379,7 @@ internal sealed class Coordinator
         term.Releases.Record(plan, isStateComplete: !term.HasProposalFailed);
         term.Operators.Handle(plan, isStateComplete: !term.HasProposalFailed);
         term.Policies.Reconcile(plan);
+        term.Verdicts.EndLostCalls();
         VisitElections(term, plan);
         term.Verdicts.RequestDue(plan.State);
         term.Balancer.Rebalance(plan, WallClock);

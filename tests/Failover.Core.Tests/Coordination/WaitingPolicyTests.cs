@@ -128,6 +128,24 @@ public sealed class WaitingPolicyTests
     }
 
     [Fact]
+    public void A_lost_call_of_a_paused_election_does_not_delay_other_verdicts()
+    {
+        var coordinator = WithVacancies(2);
+        coordinator.Execute(new OperatorCommand.DrainMember("a", Operator("ann", "drain-a")));
+        coordinator.Execute(new OperatorCommand.DrainMember("c", Operator("ann", "drain-c")));
+        coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
+        coordinator.Execute(new OperatorCommand.PauseElection("job0", 60_000, Operator("ann", "pause")));
+        coordinator.Clear();
+        coordinator.SendHello("b");
+        var call = Assert.Single(coordinator.Until(1_000).SentTo<SessionMessage.EvaluatePolicy>("b"));
+
+        coordinator.Receive("b", new SessionMessage.PolicyVerdict(call.Id, PromotionVerdictKind.Promote, null, null));
+        coordinator.CommitAll();
+
+        Assert.Equal(Id("b"), coordinator.Log.State.Elections["job1"].Leader);
+    }
+
+    [Fact]
     public void A_hundred_calls_are_repeated_per_second_and_the_oldest_come_first()
     {
         var coordinator = WithVacancies(250);

@@ -39,16 +39,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         var input = InputOf(state, election);
         if (_latest.TryGetValue(election.Name, out var evaluation) && evaluation.IsAbout(election, input))
         {
-            if (!IsLost(evaluation))
-            {
-                return evaluation.Verdict;
-            }
-
-            if (evaluation.Verdict is { } wait)
-            {
-                Complete(evaluation, wait);
-                return wait;
-            }
+            return evaluation.Verdict;
         }
 
         if (!_batches.TryAdd(election.Name))
@@ -99,6 +90,28 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         if (_latest.Remove(election, out var evaluation))
         {
             _pending.Remove(evaluation.Id);
+        }
+    }
+
+    /// <summary>Ends the calls whose evaluator's channel closed before the result arrived. A <c>Wait</c> stands.</summary>
+    public void EndLostCalls()
+    {
+        if (_pending.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var lost in _pending.Values.Where(call => call.Evaluator is { } evaluator && !context.Links.Has(evaluator)).ToArray())
+        {
+            if (lost.Verdict is { } wait)
+            {
+                Complete(lost, wait);
+            }
+            else
+            {
+                Forget(lost.Election);
+                scan.Invalidate(lost.Election);
+            }
         }
     }
 
@@ -207,10 +220,6 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             PromotionVerdict.Wait($"its policy chose {choice}, which cannot be promoted"),
         _ => verdict,
     };
-
-    /// <summary>Whether the evaluator's channel closed before the result arrived.</summary>
-    private bool IsLost(PolicyEvaluation evaluation) =>
-        _pending.ContainsKey(evaluation.Id) && evaluation.Evaluator is { } evaluator && !context.Links.Has(evaluator);
 
     private IReadOnlyList<RankedCandidate> InputOf(ClusterState state, ElectionState election) =>
         PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
