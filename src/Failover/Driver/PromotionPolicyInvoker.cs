@@ -12,8 +12,8 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 
     private readonly Lock _lock = new();
 
-    /// <summary>When a failure was last logged, by policy. Thousands of waiting elections can repeat the same failure.</summary>
-    private readonly Dictionary<string, long> _loggedAt = new(StringComparer.Ordinal);
+    /// <summary>When each kind of failure was last logged. Thousands of waiting elections can repeat the same failure.</summary>
+    private readonly Dictionary<FailureKind, long> _loggedAt = [];
 
     /// <summary>Whether a policy with this name is registered in this process.</summary>
     public bool Has(string name) =>
@@ -37,7 +37,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         catch (Exception error)
 #pragma warning restore CA1031
         {
-            LogFailure(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
+            LogFailure(error, context.Election, name, LogText.Of(error.Message));
             return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {ErrorText.Mask(error.Message)}"));
         }
     }
@@ -55,17 +55,18 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 
     private void LogFailure(Exception? error, string election, string policy, string problem)
     {
+        var kind = new FailureKind(policy, error?.GetType());
         lock (_lock)
         {
-            if (_loggedAt.TryGetValue(policy, out var last) && timeProvider.GetElapsedTime(last) < LogInterval)
+            if (_loggedAt.TryGetValue(kind, out var last) && timeProvider.GetElapsedTime(last) < LogInterval)
             {
                 return;
             }
 
-            _loggedAt[policy] = timeProvider.GetTimestamp();
+            _loggedAt[kind] = timeProvider.GetTimestamp();
         }
 
-        logger.PolicyFailed(error, election, policy, problem);
+        logger.PolicyFailed(error is null ? null : LogText.Of(error), election, policy, problem);
     }
 
     private static string Shorten(string reason) => PlainText.Shorten(reason, CommandLimits.Reason);
@@ -76,4 +77,6 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         { Kind: PromotionVerdictKind.Wait, Reason: { } reason } => PromotionVerdict.Wait(Shorten(reason)),
         _ => verdict,
     };
+
+    private readonly record struct FailureKind(string Policy, Type? ExceptionType);
 }

@@ -40,6 +40,9 @@ public sealed class PromotionPolicyInvokerTests
         await FailAsync("zone", "reports");
         Assert.Equal([PolicyFailed], log.TakeIds());
 
+        await FailAsync("lag", "another-exception");
+        Assert.Equal([PolicyFailed], log.TakeIds());
+
         time.Advance(TimeSpan.FromSeconds(1));
         await FailAsync("lag", "orders");
         Assert.Equal([PolicyFailed], log.TakeIds());
@@ -52,6 +55,6 @@ public sealed class PromotionPolicyInvokerTests
     private sealed class FailingPolicy : IPromotionPolicy
     {
         public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
-            throw new IOException("no connection");
+            throw (context.Election == "another-exception" ? new EndOfStreamException("no connection") : new IOException("no connection"));
     }
 }
