@@ -57,6 +57,11 @@ internal static class ElectionGrid
     {
         var set = summary.Status;
         List<string> notes = [.. CountStates(summary.Totals)];
+        if (summary.LosingLeaders > 0)
+        {
+            notes.Add($"{Words.Number(summary.LosingLeaders)} losing leaders");
+        }
+
         if (summary.PoliciesDiffer)
         {
             notes.Add(summary.Policies.Count == 1 ? "policies differ in their settings" : $"policies differ: {List(summary.Policies)}");

@@ -19,6 +19,9 @@ internal sealed record SetSummary
     /// <summary>Whether the policies differ in their name or in any setting, as after a key has joined a group with an override.</summary>
     public required bool PoliciesDiffer { get; init; }
 
+    /// <summary>The number of elections that keep losing their leader. An earlier release omits it.</summary>
+    public int LosingLeaders { get; init; }
+
     public static SetSummary Of(IReadOnlyList<ElectionStatus> elections)
     {
         var policiesDiffer = elections.Any(election => election.Policy != elections[0].Policy);
@@ -31,6 +34,7 @@ internal sealed record SetSummary
             Since = elections.Max(VacancyTime.Since),
             Policies = elections.CountBy(election => election.Policy.Name).ToDictionary(),
             PoliciesDiffer = policiesDiffer,
+            LosingLeaders = elections.Count(election => election.RepeatedLoss is not null),
         };
     }
 }

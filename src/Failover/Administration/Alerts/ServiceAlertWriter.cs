@@ -43,7 +43,8 @@ internal sealed class ServiceAlertWriter(ClusterStatus status, ClusterState stat
         {
             ServiceIncidentKind.LeaderLosses =>
                 "Every election that kept losing its leader has had a term of five minutes, has had no leader for an hour, or was removed.",
-            ServiceIncidentKind.MostOfSet => $"Most of {subject} is no longer failing. Still failing: {DescribeShare(incident)}.",
+            ServiceIncidentKind.MostOfSet when FailingShare.Of(incident, state).Total > 0 =>
+                $"Most of {subject} is no longer failing. Still failing: {DescribeShare(incident)}.",
             _ => DescribeEnd(subject),
         };
 

@@ -73,6 +73,7 @@ public sealed class OnCallTests(ITestOutputHelper output)
         {
             var warning = $"{(alert.Election == "*" ? "7 elections" : subject)}[^\"\n]* keep[^\"\n]* UTC[^\"\n]*{cause}";
             Assert.Matches(warning, status);
+            Assert.All(alert.Elections, name => Assert.Matches($@"\n{SubjectOf(name)}\S*  .*(failing|losing)", status));
             Assert.Matches(warning, overview.GetProperty("failureWarnings").ToString());
         }
         else
