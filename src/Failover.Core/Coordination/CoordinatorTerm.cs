@@ -44,7 +44,8 @@ internal sealed class CoordinatorTerm
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Verdicts = new PolicyVerdicts(context, Candidates, Evidence, Scan);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence, Verdicts);
-        Explainer = new ElectionExplainer(context, index, Timers, Candidates, Releases, Vacancies, Evidence, KeySources, StuckServices);
+        Explainer = new ElectionExplainer(
+            context, index, Timers, Candidates, Releases, Vacancies, Verdicts, Evidence, KeySources, StuckServices);
     }
 
     public TermContext Context { get; }

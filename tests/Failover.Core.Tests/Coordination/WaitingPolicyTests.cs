@@ -31,6 +31,7 @@ public sealed class WaitingPolicyTests
         var coordinator = Waiting(Own);
         var repeat = Assert.Single(TakeCalls(coordinator.Until(11_100)));
         Assert.Contains(Lag, Explain(coordinator).Summary, StringComparison.Ordinal);
+        Assert.StartsWith("The policy 'own' has decided to wait", Explain(coordinator).Details[0], StringComparison.Ordinal);
 
         Decide(coordinator, repeat, PromotionVerdict.Wait("almost there"));
         Assert.Contains("almost there", Explain(coordinator).Summary, StringComparison.Ordinal);

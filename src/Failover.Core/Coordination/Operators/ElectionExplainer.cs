@@ -16,6 +16,7 @@ internal sealed class ElectionExplainer(
     CandidateTracker candidates,
     LeadershipReleases releases,
     VacancyFilling vacancies,
+    PolicyVerdicts verdicts,
     VacancyEvidence evidence,
     KeySourceReports keySources,
     StuckServiceReports stuckServices)
@@ -136,6 +137,11 @@ internal sealed class ElectionExplainer(
                 + $"Fix the error that the log of {election.Last?.Leader.Member} shows as event 1202 or 1215.{then}";
         }
 
+        if (election.Pause is null && verdicts.IsWaiting(election))
+        {
+            yield return $"The policy '{election.Policy.Name}' has decided to wait, and is called again until it decides otherwise.";
+        }
+
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
             ? "Its policy promotes the best candidate automatically."
             : $"Its policy is {election.Policy.Name}, with {CountText.Of(election.Policy.Approvals, "approval")}.";
@@ -199,6 +205,12 @@ internal sealed class ElectionExplainer(
         if (election is { IsVacant: true, Candidates.IsEmpty: false } && ranking.Eligible.Count == 0)
         {
             yield return "No candidate is eligible; the candidate list gives the reasons.";
+            var members = election.Candidates.Keys.Select(member => context.State.Members.GetValueOrDefault(member));
+            if (members.FirstOrDefault(member => member is { Session: not null, Drained: not null }) is { Drained: { } by } drained)
+            {
+                var reason = by.Reason is null ? "" : $" ({by.Reason})";
+                yield return $"{by.Actor} drained {drained.Name}{reason}. If it may lead again, run 'failover undrain {drained.Name}'.";
+            }
         }
     }
 }

@@ -33,6 +33,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private TimeSpan _nextRound;
 
+    /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
+    public bool IsWaiting(ElectionState election) =>
+        _latest.GetValueOrDefault(election.Name) is { Verdict.Kind: PromotionVerdictKind.Wait } evaluation
+        && evaluation.IsAbout(election, InputOf(context.State, election));
+
     /// <summary>Returns the verdict for the election's current candidates, or null while the policy is deciding.</summary>
     public PromotionVerdict? GetOrRequest(ClusterState state, ElectionState election)
     {

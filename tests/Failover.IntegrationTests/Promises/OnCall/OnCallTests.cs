@@ -7,7 +7,7 @@ namespace Failover.IntegrationTests.Promises.OnCall;
 public sealed class OnCallTests(ITestOutputHelper output)
 {
     [Theory]
-    [InlineData(Trouble.ForgottenDrain, "nobody-leads", 7, "Vacant", "drained")]
+    [InlineData(Trouble.ForgottenDrain, "nobody-leads", 7, "Vacant", "(patch). If it may lead again, run 'failover undrain w1'")]
     [InlineData(Trouble.ForgottenPause, "nobody-leads", 7, "Vacant", "migration")]
     [InlineData(Trouble.WaitingPolicy, "nobody-leads", 7, "Vacant", "the replica lags")]
     [InlineData(Trouble.Request, "request-opened", 7, "Requested", "the cache is stale")]
