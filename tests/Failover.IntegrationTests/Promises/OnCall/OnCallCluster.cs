@@ -1,7 +1,7 @@
+using Failover.Driver;
 using Failover.IntegrationTests.Randomized;
 using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Failover.IntegrationTests.Promises.OnCall;
 
@@ -17,7 +17,6 @@ internal sealed class OnCallCluster : IAsyncDisposable
     private readonly TestCluster _members;
     private readonly SteppedClock _clock = new();
     private bool _isWorkerStarting;
-    private volatile bool _isUnhealthy;
     private volatile bool _isLagging;
     private volatile int _lastEndingTerm;
 
@@ -134,14 +133,16 @@ internal sealed class OnCallCluster : IAsyncDisposable
 
     private async Task LoseLeadersAsync(string? meanwhile = null)
     {
-        _isUnhealthy = true;
+        // A real health check would need a short grace period, which a stall on a busy machine could exceed.
+        var driver = _members[Worker].Host.Services.GetRequiredService<IMemberDriver>();
+        driver.ReportHealth(false, "the disk is full");
         await Eventually.TrueAsync(() => Operations.Status.Elections.All(election => election.Leader is null));
         if (meanwhile is not null)
         {
             await RunAsync(meanwhile);
         }
 
-        _isUnhealthy = false;
+        driver.ReportHealth(true, reason: null);
         await Eventually.TrueAsync(() => Operations.Status.Members.All(member => member.Unfit is null));
     }
 
@@ -151,8 +152,6 @@ internal sealed class OnCallCluster : IAsyncDisposable
     private void Configure(FailoverOptions options)
     {
         TolerantTimings.Apply(options);
-        options.HealthCheckInterval = TimeSpan.FromMilliseconds(50);
-        options.UnhealthyGracePeriod = TimeSpan.FromMilliseconds(100);
         options.Quarantine.AfterServiceFailure = TimeSpan.Zero;
         options.Quarantine.AfterResignation = TimeSpan.Zero;
         options.Alerts.Webhook = options.Member == Voter ? Console.Webhook.ToString() : null;
@@ -169,9 +168,7 @@ internal sealed class OnCallCluster : IAsyncDisposable
 
         failover.AddElection("billing", ConfigureElection).AddLeaderService<Job>("billing")
             .AddPartitionedLeaderService<Job>("orders", Size, ConfigureElection)
-            .AddElectionGroup("tenant", ConfigureElection).AddLeaderService<Job>("tenant")
-            .UseHealthChecks().Services.AddHealthChecks()
-            .AddCheck("disk", () => _isUnhealthy ? HealthCheckResult.Unhealthy("the disk is full") : HealthCheckResult.Healthy());
+            .AddElectionGroup("tenant", ConfigureElection).AddLeaderService<Job>("tenant");
     }
 
     private void ConfigureElection(ElectionOptions election)
