@@ -166,8 +166,12 @@ public sealed partial class AlertTests
     private static ReceivedAlert Parse(string json) => JsonSerializer.Deserialize<ReceivedAlert>(json, JsonSerializerOptions.Web)!;
 
     /// <summary>Names, numbers and the cause differ from run to run.</summary>
-    private static string WithoutFigures(ReceivedAlert alert) =>
-        Figure().Replace(alert.ToString().Replace(alert.Cluster, "shop", StringComparison.Ordinal), "…");
+    private static string WithoutFigures(ReceivedAlert alert)
+    {
+        // The text keeps its words, because the CLI has the same name as the default cluster.
+        var renamed = alert with { Cluster = "shop", Id = alert.Id.Replace(alert.Cluster, "shop", StringComparison.Ordinal) };
+        return Figure().Replace(renamed.ToString(), "…");
+    }
 
     [GeneratedRegex(@"(?<=^```json\n)\{\s*""id"".*?(?=^```)", RegexOptions.Singleline | RegexOptions.Multiline)]
     private static partial Regex Example();
