@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Failover.Testing;
 using Failover.Transport;
 
 namespace Failover.Tests.Transport;
@@ -102,14 +103,15 @@ public sealed class TcpClusterNetworkTests
     [Fact]
     public async Task A_connect_without_a_listener_is_refused_and_a_cancelled_one_is_not()
     {
-        var listener = await _network.BindAsync(AnyPort, Cancellation);
-        await listener.DisposeAsync();
+        // Not a closed listener, because that still accepts connections while a starting child process holds a copy of it.
+        using var port = new ReservedPort();
+        var address = new IPEndPoint(IPAddress.Loopback, port.Number);
 
-        var refused = await Assert.ThrowsAsync<SocketException>(() => _network.ConnectAsync(listener.EndPoint, Cancellation).AsTask());
+        var refused = await Assert.ThrowsAsync<SocketException>(() => _network.ConnectAsync(address, Cancellation).AsTask());
 
         Assert.Equal(SocketError.ConnectionRefused, refused.SocketErrorCode);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => _network.ConnectAsync(listener.EndPoint, new CancellationToken(true)).AsTask());
+            () => _network.ConnectAsync(address, new CancellationToken(true)).AsTask());
     }
 
     [Theory]
