@@ -45,7 +45,7 @@ internal static class PolicyView
     public static string? Origin(Printer printer, ElectionStatus election) => election switch
     {
         { IsPolicySetByOperator: true } =>
-            $"set by an operator; 'failover policy reset {printer.ArgumentsOf(election.Name)}' restores the configured policy",
+            $"set by an operator; 'failover policy reset {printer.ArgumentsOf(election.Name)} --reason TEXT' restores the configured policy",
         { PolicyWaitsFor: { } awaited } => $"the change waits for {awaited}",
 
         // Earlier releases do not report what a change waits for.

@@ -68,7 +68,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
     {
         if (election.IsPolicySetByOperator)
         {
-            return $"An operator has set it. Run 'failover policy reset {election.Name}' to use the configured policy again";
+            return $"An operator has set it. Run 'failover policy reset {election.Name} --reason TEXT' to use the configured policy again";
         }
 
         var others = ConfiguredPolicy.FindAwaitedVoters(state, election, state.VotersOr(members))

@@ -50,7 +50,7 @@ public sealed class PolicySetTests
     [Theory]
     [InlineData("status", false, "configured: operator-approved, not yet on n2, n3")]
     [InlineData("policy show dispatcher", false, "configured: operator-approved, not yet on n2, n3|the policy changes once all members run with the same settings")]
-    [InlineData("policy show dispatcher", true, "configured: operator-approved|failover policy reset dispatcher")]
+    [InlineData("policy show dispatcher", true, "configured: operator-approved|failover policy reset dispatcher --reason TEXT")]
     public async Task Shows_the_policy_in_force_and_the_configured_one(string line, bool isSet, string expected)
     {
         var election = FakeCluster.Led("n1", 5) with

@@ -35,7 +35,7 @@ public sealed class PolicyReporterTests : IDisposable
 
         // A later change by an operator is reported again.
         _member.Apply([], PolicySet("e7"));
-        Assert.StartsWith("Warning 1511 Election e7:", Assert.Single(_member.Take(afterMs: 250)), StringComparison.Ordinal);
+        Assert.Matches("^Warning 1511 Election e7:.*'failover policy reset e7 --reason TEXT'", Assert.Single(_member.Take(afterMs: 250)));
     }
 
     [Fact]
