@@ -187,6 +187,32 @@ public sealed class WaitingPolicyTests
     }
 
     [Fact]
+    public void Deferred_calls_precede_those_that_a_promotion_has_made_obsolete()
+    {
+        var coordinator = WithVacancies(250);
+        var calls = TakeCalls(coordinator);
+
+        Decide(coordinator, calls[0], PromotionVerdict.Promote());
+        calls.AddRange(TakeCalls(coordinator.Until(1_000)));
+
+        Assert.Equal(250, calls.Take(250).DistinctBy(call => call.Context.Election).Count());
+    }
+
+    [Fact]
+    public void A_deferred_call_waits_until_its_election_is_resumed()
+    {
+        var coordinator = WithVacancies(101);
+        var called = TakeCalls(coordinator).Select(call => call.Context.Election);
+        var deferred = Assert.Single(Enumerable.Range(0, 101).Select(number => $"job{number}").Except(called));
+
+        coordinator.Execute(new OperatorCommand.PauseElection(deferred, 60_000, Operator("ann", "pause")));
+        Assert.Empty(TakeCalls(coordinator.Until(1_000)));
+
+        coordinator.Execute(new OperatorCommand.ResumeElection(deferred, Operator("ann", "resume")));
+        Assert.Equal(deferred, Assert.Single(TakeCalls(coordinator)).Context.Election);
+    }
+
+    [Fact]
     public void A_promotion_in_another_election_does_not_end_a_wait()
     {
         var coordinator = WithVacancies(2);

@@ -1,33 +1,78 @@
+using Failover.Elections;
+
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>
 /// Divides the calls of custom policies into batches. Thousands of calls at once would delay the renewals that share the coordinator's
 /// thread and the evaluator's channel, until leases expire.
 /// </summary>
-internal sealed class PolicyBatches(TermContext context, ElectionScan scan)
+/// <remarks>
+/// Deferred calls start oldest first. Each promotion makes other verdicts obsolete, so the elections with the first names would otherwise
+/// fill every batch.
+/// </remarks>
+internal sealed class PolicyBatches(TermContext context)
 {
     private const int Size = 100;
 
     /// <summary>How long the next batch waits for missing verdicts, so that a slow policy does not hold up other elections.</summary>
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The elections that did not fit into a batch.</summary>
-    private readonly HashSet<string> _deferred = [];
+    /// <summary>The term of each election that did not fit into a batch.</summary>
+    private readonly Dictionary<string, long> _deferred = [];
+
+    /// <summary>The keys of <see cref="_deferred"/>, oldest first.</summary>
+    private readonly Queue<string> _order = [];
 
     private int _count;
     private TimeSpan _end;
 
-    private int Room => context.Now >= _end ? Size : Size - _count;
+    private bool HasRoom => context.Now >= _end || _count < Size;
 
-    /// <summary>Adds a call to the current batch. If that is full, the election is visited again when there is room.</summary>
-    public bool TryAdd(string election)
+    /// <summary>Adds a call to the current batch, or defers it if the batch is full or older calls are waiting.</summary>
+    public bool TryAdd(ElectionState election)
     {
-        if (Room == 0)
+        if (HasRoom && _order.Count == 0)
         {
-            _deferred.Add(election);
-            return false;
+            CountCall();
+            return true;
         }
 
+        if (!_deferred.ContainsKey(election.Name))
+        {
+            _order.Enqueue(election.Name);
+        }
+
+        _deferred[election.Name] = election.Term;
+        return false;
+    }
+
+    /// <summary>Fills the batch with deferred calls, and schedules the next one.</summary>
+    /// <param name="hasPendingCalls">Whether any verdict is missing. If none is, a new batch begins.</param>
+    /// <param name="tryStart">Starts the call for an election and a term, or returns false if it is no longer needed.</param>
+    public void StartDeferred(bool hasPendingCalls, Func<string, long, bool> tryStart)
+    {
+        if (!hasPendingCalls)
+        {
+            _end = context.Now;
+        }
+
+        while (HasRoom && _order.TryDequeue(out var election))
+        {
+            _deferred.Remove(election, out var term);
+            if (tryStart(election, term))
+            {
+                CountCall();
+            }
+        }
+
+        if (_order.Count > 0)
+        {
+            context.Wake(_end);
+        }
+    }
+
+    private void CountCall()
+    {
         if (context.Now >= _end)
         {
             _count = 0;
@@ -35,28 +80,5 @@ internal sealed class PolicyBatches(TermContext context, ElectionScan scan)
         }
 
         _count++;
-        _deferred.Remove(election);
-        return true;
-    }
-
-    /// <summary>Schedules a visit for as many deferred elections as fit into the batch.</summary>
-    public void ResumeDeferred(bool hasPendingCalls)
-    {
-        if (!hasPendingCalls)
-        {
-            _end = context.Now;
-        }
-
-        if (_deferred.Count == 0)
-        {
-            return;
-        }
-
-        context.Wake(Room > 0 ? context.Now : _end);
-        foreach (var election in _deferred.Take(Room).ToArray())
-        {
-            _deferred.Remove(election);
-            scan.Invalidate(election);
-        }
     }
 }

@@ -2,6 +2,7 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Vacancies;
 
@@ -29,7 +30,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
     private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
 
-    private readonly PolicyBatches _batches = new(context, scan);
+    private readonly PolicyBatches _batches = new(context);
 
     private TimeSpan _nextRound;
 
@@ -47,7 +48,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             return evaluation.Verdict;
         }
 
-        if (!_batches.TryAdd(election.Name))
+        if (!_batches.TryAdd(election))
         {
             // The earlier evaluation is kept, because the next promotion may restore the order of its candidates.
             return null;
@@ -120,10 +121,10 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
     }
 
-    /// <summary>Resumes the deferred calls, repeats those whose <c>Wait</c> is old enough, and schedules the next round.</summary>
+    /// <summary>Starts the deferred calls, repeats those whose <c>Wait</c> is old enough, and schedules the next round.</summary>
     public void RequestDue(ClusterState state)
     {
-        _batches.ResumeDeferred(hasPendingCalls: _pending.Count > 0);
+        _batches.StartDeferred(hasPendingCalls: _pending.Count > 0, (name, term) => TryStartDeferred(state, name, term));
         var room = context.Now >= _nextRound ? RepeatsPerRound : 0;
         while (room > 0 && _repeats.TryPeek(out var oldest) && context.Now >= oldest.DueAt)
         {
@@ -138,6 +139,28 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         {
             context.Wake(next.DueAt > _nextRound ? next.DueAt : _nextRound);
         }
+    }
+
+    private bool TryStartDeferred(ClusterState state, string name, long term)
+    {
+        // The next visit applies an immediate verdict, or requests the call again if the change that prevents it is never committed.
+        scan.Invalidate(name);
+        context.Wake(context.Now);
+        if (state.Elections.GetValueOrDefault(name) is not { IsVacant: true, Pause: null } election
+            || election.Term != term
+            || BuiltInPolicies.Contains(election.Policy))
+        {
+            return false;
+        }
+
+        var input = InputOf(state, election);
+        if (input.Count == 0 || (_latest.TryGetValue(name, out var latest) && latest.IsAbout(election, input)))
+        {
+            return false;
+        }
+
+        Start(state, election, input);
+        return true;
     }
 
     private bool TryRepeat(ClusterState state, PolicyEvaluation evaluation)
