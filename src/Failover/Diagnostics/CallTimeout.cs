@@ -21,13 +21,16 @@ internal sealed class CallTimeout : IDisposable
     /// <summary>Cancelled when the timeout elapses, or the caller is stopping.</summary>
     public CancellationToken Token => _source.Token;
 
+    /// <summary>Cancels the token without waiting for its callbacks.</summary>
+    public void Cancel() => _ = CancelAsync();
+
     public void Dispose()
     {
         _timer.Dispose();
         _stopping.Dispose();
     }
 
-    private void Cancel(object? state) => _ = CancelAsync();
+    private void Cancel(object? state) => Cancel();
 
     /// <summary>Discards the exceptions of the callbacks, because the caller reports the outcome of the call.</summary>
     private async Task CancelAsync() => await _source.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -10,6 +10,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 {
     private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
 
+    private readonly PolicyThreads _threads = new();
     private readonly Lock _lock = new();
 
     /// <summary>When each kind of failure was last logged. Thousands of waiting elections can repeat the same failure.</summary>
@@ -23,13 +24,17 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
     {
         // A policy or its constructor must not block the caller, and one that hangs is abandoned.
         using var ending = new CallTimeout(timeout, timeProvider, CancellationToken.None);
+        var timedOut = ending.Token;
         try
         {
-            return await Task.Run(() => InvokeAsync(name, context, ending.Token), CancellationToken.None)
+            return await Task.Run(() => _threads.RunAsync(name, context, () => InvokeAsync(name, context, timedOut), timedOut))
                 .WaitAsync(timeout, timeProvider).ConfigureAwait(false);
         }
-        catch (TimeoutException)
+        catch (Exception error)
+            when (error is TimeoutException || (error is OperationCanceledException && timedOut.IsCancellationRequested))
         {
+            // The token's timer is due at the same moment, and could be disposed before it fires.
+            ending.Cancel();
             LogFailure(null, context.Election, name, $"no decision within {timeout.TotalSeconds:0.###} s");
             return PromotionVerdict.RequireApproval($"the policy '{name}' did not decide within {timeout.TotalSeconds:0.###} s");
         }

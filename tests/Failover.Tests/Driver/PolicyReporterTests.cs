@@ -35,7 +35,7 @@ public sealed class PolicyReporterTests : IDisposable
 
         // A later change by an operator is reported again.
         _member.Apply([], PolicySet("e7"));
-        Assert.Matches("^Warning 1511 Election e7:.*'failover policy reset e7 --reason TEXT'", Assert.Single(_member.Take(afterMs: 250)));
+        Assert.StartsWith("Warning 1511 Election e7:", Assert.Single(_member.Take(afterMs: 250)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -54,6 +54,16 @@ public sealed class PolicyReporterTests : IDisposable
         _member.Apply([new ElectionState { Name = "e0", Candidates = Ordinal.Empty<Candidate>().Add("n1", Self).Add("old", old) }]);
 
         Assert.Contains("Waiting for n1, old", Assert.Single(_member.Take()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_advice_to_reset_a_policy_includes_the_required_reason()
+    {
+        var candidates = Ordinal.Empty<Candidate>().Add("n1", Self);
+
+        _member.Apply([new ElectionState { Name = "e0", Candidates = candidates, IsPolicySetByOperator = true }]);
+
+        Assert.Contains("'failover policy reset e0 --reason TEXT'", Assert.Single(_member.Take()), StringComparison.Ordinal);
     }
 
     private static ClusterEvent.PolicySet PolicySet(string election) =>

@@ -1,6 +1,7 @@
 using Failover.Driver;
 using Failover.Operations;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Driver;
 
@@ -50,6 +51,60 @@ public sealed class PromotionPolicyInvokerTests
         async Task FailAsync(string policy, string election) => Assert.Equal(
             PromotionVerdict.RequireApproval($"the policy '{policy}' failed: no connection"),
             await invoker.DecideAsync(policy, new PromotionContext(election, 0, FirstElection, [])));
+    }
+
+    [Fact]
+    public async Task A_policy_that_blocks_occupies_one_thread_per_vacancy_and_none_of_the_pool()
+    {
+        using var policy = new BlockingPolicy();
+        var time = new ManualTime();
+        await using var services = new ServiceCollection().AddKeyedSingleton<IPromotionPolicy>("lag", policy).BuildServiceProvider();
+        var invoker = new PromotionPolicyInvoker(services, TimeSpan.FromSeconds(5), time, NullLogger.Instance);
+        var timedOut = PromotionVerdict.RequireApproval("the policy 'lag' did not decide within 5 s");
+
+        var first = DecideAsync("blocked");
+        Assert.False(await policy.IsOnThreadPool.Task.SoonAsync());
+        time.Advance(TimeSpan.FromSeconds(5));
+        Assert.Equal(timedOut, await first.SoonAsync());
+
+        var repeat = DecideAsync("blocked");
+        Assert.Equal(PromotionVerdict.Promote(), await DecideAsync("other").SoonAsync());
+        time.Advance(TimeSpan.FromSeconds(5));
+        Assert.Equal(timedOut, await repeat.SoonAsync());
+
+        policy.Unblock();
+        Assert.Equal(PromotionVerdict.Promote(), await DecideAsync("blocked").SoonAsync());
+        Assert.Equal(2, policy.BlockingCalls);
+
+        Task<PromotionVerdict> DecideAsync(string election) =>
+            invoker.DecideAsync("lag", new PromotionContext(election, 0, FirstElection, []));
+    }
+
+    /// <summary>Blocks the calls for the election "blocked", and ignores their tokens.</summary>
+    private sealed class BlockingPolicy : IPromotionPolicy, IDisposable
+    {
+        private readonly TaskCompletionSource _unblocked = new();
+        private int _blockingCalls;
+
+        public TaskCompletionSource<bool> IsOnThreadPool { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public int BlockingCalls => Volatile.Read(ref _blockingCalls);
+
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken)
+        {
+            if (context.Election == "blocked")
+            {
+                Interlocked.Increment(ref _blockingCalls);
+                IsOnThreadPool.TrySetResult(Thread.CurrentThread.IsThreadPoolThread);
+                _unblocked.Task.GetAwaiter().GetResult();
+            }
+
+            return ValueTask.FromResult(PromotionVerdict.Promote());
+        }
+
+        public void Unblock() => _unblocked.TrySetResult();
+
+        public void Dispose() => Unblock();
     }
 
     private sealed class FailingPolicy : IPromotionPolicy
