@@ -59,7 +59,7 @@ public sealed class AlertWatchTests
         Assert.Equal(
             "orders has no leader (crash confirmed). No candidate is eligible, so promotion request 1 cannot be approved yet. " +
             "No notification follows when a candidate appears: start a replica or make one eligible, " +
-            "then run \"failover approve orders\". To see why, run: failover explain orders",
+            "then run 'failover approve orders'. To see why, run: failover explain orders",
             Assert.Single(_scene.Until(0)).Text);
 
         _scene.State = withCandidate;

@@ -151,7 +151,7 @@ public sealed class BatchedAlertTests
 
         Assert.Equal(
             "tenant~*: 0 of 1 led. No candidate is eligible, so promotion cannot be approved yet for 1 election " +
-            $"({cause}): tenant~a. No notification follows when a candidate appears: {step}, then run \"failover approve tenant~a\". " +
+            $"({cause}): tenant~a. No notification follows when a candidate appears: {step}, then run 'failover approve tenant~a'. " +
             $"{advice}, run: failover explain tenant~a",
             Assert.Single(_scene.Until(0)).Text);
     }
@@ -166,7 +166,21 @@ public sealed class BatchedAlertTests
         var text = Assert.Single(_scene.Until(0)).Text;
 
         Assert.Contains("No candidate is eligible in 1 of them.", text, StringComparison.Ordinal);
-        Assert.EndsWith("approve tenant~b\". To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
+        Assert.EndsWith("approve tenant~b'. To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Advice_with_a_quoted_pattern_needs_no_escaping_in_JSON()
+    {
+        _scene.Crash("tenant~a", "tenant~b");
+        _scene.OpenRequest("tenant~a", "tenant~b");
+        _scene.LoseCandidate("tenant~a");
+        _scene.LoseCandidate("tenant~b");
+
+        var text = Assert.Single(_scene.Until(0)).Text;
+
+        Assert.Contains("then approve (failover approve 'tenant~*'", text, StringComparison.Ordinal);
+        Assert.DoesNotContain('"', text);
     }
 
     [Fact]

@@ -127,7 +127,10 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         var share = blocked.Length < elections.Length ? $" No candidate is eligible in {blocked.Length} of them." : "";
         var first = blocked.Any(election => election.AwaitsKeySource) ? "wait until the key source works" : ApprovalText.CandidateStep;
         var approve = $"failover approve {SelectionOf(subject, blocked)}";
-        return $"{share} No notification follows when a candidate appears: {first}, then run \"{approve}\".";
+
+        // Double quotes would break a script that puts the text into JSON, and a group's pattern already has single ones.
+        var step = approve.Contains('\'', StringComparison.Ordinal) ? $"approve ({approve})" : $"run '{approve}'";
+        return $"{share} No notification follows when a candidate appears: {first}, then {step}.";
     }
 
     /// <summary>
