@@ -84,6 +84,10 @@ public sealed class BulkTests(Chromium chromium)
             "… and 2 more reasons. Each election’s details show its reason.",
         ]);
         Assert.Equal(0, await page.Dialog.EvaluateAsync<int>("dialog => dialog.scrollWidth - dialog.clientWidth"));
+
+        // In a short window, the list shrinks so that the buttons stay in view.
+        await view.ShowOnAsync(1366, 560, ColorScheme.Light);
+        Assert.Equal(0, await page.Dialog.EvaluateAsync<int>("dialog => dialog.scrollHeight - dialog.clientHeight"));
         view.AssertClean();
     }
 
