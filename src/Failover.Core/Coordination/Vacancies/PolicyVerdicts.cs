@@ -148,7 +148,8 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         context.Wake(context.Now);
         if (state.Elections.GetValueOrDefault(name) is not { IsVacant: true, Pause: null } election
             || election.Term != term
-            || BuiltInPolicies.Contains(election.Policy))
+            || BuiltInPolicies.Contains(election.Policy)
+            || !evidence.IsProbeComplete(election))
         {
             return false;
         }
