@@ -14,6 +14,6 @@ public interface IPromotionPolicy
     /// <summary>Decides how to fill a vacancy. Calls can overlap, so the policy must be thread-safe.</summary>
     /// <remarks>Each call starts on a dedicated thread. After an await it runs on the thread pool, and must not block.</remarks>
     /// <param name="context">The vacancy, the candidates, the evidence and the history.</param>
-    /// <param name="cancellationToken">Cancelled when the verdict is no longer needed.</param>
+    /// <param name="cancellationToken">Cancelled when the policy timeout elapses.</param>
     ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Failover.Storage;
 
 namespace Failover.Driver;
 
@@ -13,6 +14,7 @@ internal sealed class PolicyThreads
     /// <summary>Keeps thousands of blocked elections from reaching the process's thread limit.</summary>
     private const int MaxThreads = 256;
 
+    private readonly DedicatedThreads _threads = new("Failover promotion policy");
     private readonly SemaphoreSlim _available = new(MaxThreads);
 
     /// <summary>The latest call for each vacancy, while it occupies its thread.</summary>
@@ -27,22 +29,22 @@ internal sealed class PolicyThreads
         if (_running.TryGetValue(vacancy, out var earlier) && earlier.TimedOut.IsCancellationRequested)
         {
             // The repeats for one vacancy must not use up all threads.
-            await earlier.Start.WaitAsync(timedOut).ConfigureAwait(false);
+            await earlier.Returned.Task.WaitAsync(timedOut).ConfigureAwait(false);
         }
 
         await _available.WaitAsync(timedOut).ConfigureAwait(false);
-        var start = new Task<Task<PromotionVerdict>>(call, TaskCreationOptions.LongRunning | TaskCreationOptions.DenyChildAttach);
-        var running = new RunningCall(start, timedOut);
+        var running = new RunningCall(new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), timedOut);
         _running[vacancy] = running;
         Task<PromotionVerdict> verdict;
         try
         {
-            start.Start(TaskScheduler.Default);
-            verdict = await start.ConfigureAwait(false);
+            await _threads;
+            verdict = call();
         }
         finally
         {
             _running.TryRemove(KeyValuePair.Create(vacancy, running));
+            running.Returned.SetResult();
             _available.Release();
         }
 
@@ -51,5 +53,5 @@ internal sealed class PolicyThreads
 
     private readonly record struct Vacancy(string Policy, string Election, long Term);
 
-    private sealed record RunningCall(Task Start, CancellationToken TimedOut);
+    private sealed record RunningCall(TaskCompletionSource Returned, CancellationToken TimedOut);
 }

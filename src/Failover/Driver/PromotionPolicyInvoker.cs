@@ -2,6 +2,7 @@ using Failover.Diagnostics;
 using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Driver;
 
@@ -25,16 +26,19 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         // A policy or its constructor must not block the caller, and one that hangs is abandoned.
         using var ending = new CallTimeout(timeout, timeProvider, CancellationToken.None);
         var timedOut = ending.Token;
+        var call = Task.Run(() => _threads.RunAsync(name, context, () => InvokeAsync(name, context, timedOut), timedOut));
         try
         {
-            return await Task.Run(() => _threads.RunAsync(name, context, () => InvokeAsync(name, context, timedOut), timedOut))
-                .WaitAsync(timeout, timeProvider).ConfigureAwait(false);
+            return await call.WaitAsync(timeout, timeProvider).ConfigureAwait(false);
         }
         catch (Exception error)
             when (error is TimeoutException || (error is OperationCanceledException && timedOut.IsCancellationRequested))
         {
             // The token's timer is due at the same moment, and could be disposed before it fires.
             ending.Cancel();
+
+            // The timeout is logged in place of a later exception, which must still be observed.
+            call.Discard(NullLogger.Instance);
             LogFailure(null, context.Election, name, $"no decision within {timeout.TotalSeconds:0.###} s");
             return PromotionVerdict.RequireApproval($"the policy '{name}' did not decide within {timeout.TotalSeconds:0.###} s");
         }
