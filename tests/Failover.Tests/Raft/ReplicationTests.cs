@@ -91,21 +91,21 @@ public sealed class ReplicationTests
     {
         await using var cluster = new RaftTestCluster(3) { SnapshotTimeout = TimeSpan.FromMinutes(5) };
         using var resume = new ManualResetEventSlim();
-        var hangs = new TaskCompletionSource();
-        string? hung = null;
+        var hangs = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isArmed = false;
         await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, freeSpace: path =>
         {
-            if (Volatile.Read(ref hung) == name)
+            // The follower is chosen only now, because the large entries can change the coordinator on a busy machine.
+            if (Volatile.Read(ref isArmed) && cluster.Member(name).Observer.LeadsIn is null && hangs.TrySetResult())
             {
-                hangs.TrySetResult();
                 resume.Wait(Token);
             }
 
             return DiskSpace.Free(path);
         })));
         var coordinator = await cluster.CoordinatorAsync();
-        string[] others = [.. cluster.Names.Where(name => name != coordinator.Name)];
-        await cluster.StopAsync(others[1]);
+        var absent = cluster.Names.Last(name => name != coordinator.Name);
+        await cluster.StopAsync(absent);
 
         // Far more than one request holds.
         foreach (var letter in "abcdef")
@@ -113,12 +113,12 @@ public sealed class ReplicationTests
             await cluster.ProposeAsync(new string(letter, EntryEnvelope.MaxEntryLength));
         }
 
-        Volatile.Write(ref hung, others[0]);
-        var proposal = cluster.ProposeAsync("g");
-        await hangs.Task.WaitAsync(Token);
-        await cluster.StartAsync(others[1]);
+        Volatile.Write(ref isArmed, true);
+        var proposal = Task.Run(() => cluster.ProposeAsync("g"), Token);
         try
         {
+            await hangs.Task.SoonAsync();
+            await cluster.StartAsync(absent);
             await proposal.WaitAsync(TimeSpan.FromMinutes(1), Token);
         }
         finally
