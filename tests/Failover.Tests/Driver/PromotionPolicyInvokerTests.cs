@@ -80,6 +80,32 @@ public sealed class PromotionPolicyInvokerTests
             invoker.DecideAsync("lag", new PromotionContext(election, 0, FirstElection, []));
     }
 
+    [Fact]
+    public async Task A_call_waits_while_256_others_block_their_threads()
+    {
+        using var policy = new BlockingPolicy();
+        using var timeout = new CancellationTokenSource();
+        var threads = new PolicyThreads();
+        var blocked = Enumerable.Range(1, 255).Select(term => RunAsync("blocked", term, CancellationToken.None)).ToList();
+        Assert.Equal(PromotionVerdict.Promote(), await RunAsync("other", 1, CancellationToken.None).SoonAsync());
+
+        blocked.Add(RunAsync("blocked", 256, CancellationToken.None));
+        var abandoned = RunAsync("other", 2, timeout.Token);
+        var waiting = RunAsync("other", 3, CancellationToken.None);
+        await timeout.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(abandoned.SoonAsync);
+
+        policy.Unblock();
+        Assert.Equal(PromotionVerdict.Promote(), await waiting.SoonAsync());
+        await Task.WhenAll(blocked).SoonAsync();
+
+        Task<PromotionVerdict> RunAsync(string election, long term, CancellationToken timedOut)
+        {
+            var context = new PromotionContext(election, term, FirstElection, []);
+            return threads.RunAsync("lag", context, () => policy.DecideAsync(context, timedOut).AsTask(), timedOut);
+        }
+    }
+
     /// <summary>Blocks the calls for the election "blocked", and ignores their tokens.</summary>
     private sealed class BlockingPolicy : IPromotionPolicy, IDisposable
     {
