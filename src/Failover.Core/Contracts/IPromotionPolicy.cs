@@ -12,7 +12,11 @@ namespace Failover;
 public interface IPromotionPolicy
 {
     /// <summary>Decides how to fill a vacancy. Calls can overlap, so the policy must be thread-safe.</summary>
-    /// <remarks>Each call starts on a dedicated thread. After an await it runs on the thread pool, and must not block.</remarks>
+    /// <remarks>
+    /// Each call starts on a dedicated thread. After an await it runs on the thread pool, and must not block. Give blocking I/O a timeout,
+    /// because later calls for the same vacancy wait until a call that timed out releases its thread. All policies of a member share
+    /// 256 threads.
+    /// </remarks>
     /// <param name="context">The vacancy, the candidates, the evidence and the history.</param>
     /// <param name="cancellationToken">Cancelled when the policy timeout elapses.</param>
     ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken);
