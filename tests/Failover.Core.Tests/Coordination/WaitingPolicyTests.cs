@@ -7,6 +7,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class WaitingPolicyTests
 {
     private const string Lag = "the replica lags";
+    private const string WaitingDetail = "The election is waiting for the policy 'own', which is called repeatedly.";
 
     private static readonly PromotionPolicy Own = new() { Name = "own" };
     private static readonly PromotionPolicy Timed = Own with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote };
@@ -31,7 +32,7 @@ public sealed class WaitingPolicyTests
         var coordinator = Waiting(Own);
         var repeat = Assert.Single(TakeCalls(coordinator.Until(11_100)));
         Assert.Contains(Lag, Explain(coordinator).Summary, StringComparison.Ordinal);
-        Assert.StartsWith("The policy 'own' has decided to wait", Explain(coordinator).Details[0], StringComparison.Ordinal);
+        Assert.Equal(WaitingDetail, Explain(coordinator).Details[0]);
 
         Decide(coordinator, repeat, PromotionVerdict.Wait("almost there"));
         Assert.Contains("almost there", Explain(coordinator).Summary, StringComparison.Ordinal);
@@ -62,6 +63,7 @@ public sealed class WaitingPolicyTests
         Decide(coordinator, Assert.Single(TakeCalls(coordinator.Until(5_000))), verdict);
         Assert.Null(coordinator.Log.Election.Request);
         Assert.Contains(reason, Explain(coordinator).Summary, StringComparison.Ordinal);
+        Assert.Equal(WaitingDetail, Explain(coordinator).Details[0]);
 
         Decide(coordinator, Assert.Single(TakeCalls(coordinator.Until(10_000))), PromotionVerdict.Promote("c"));
         Assert.Equal(Id("c"), coordinator.Log.Election.Leader);

@@ -139,7 +139,8 @@ internal sealed class ElectionExplainer(
 
         if (election.Pause is null && verdicts.IsWaiting(election))
         {
-            yield return $"The policy '{election.Policy.Name}' has decided to wait, and is called again until it decides otherwise.";
+            // The policy may not have returned Wait, because a repeat that fails can also keep the election waiting.
+            yield return $"The election is waiting for the policy '{election.Policy.Name}', which is called repeatedly.";
         }
 
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
