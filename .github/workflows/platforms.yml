@@ -42,4 +42,4 @@ jobs:
         run: dotnet run -c Release --project samples/Demo
       - name: Tests
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --max-parallel-test-modules 2 -p:RunAnalyzers=false --filter-not-trait Category=ExtraBuilds
+        run: dotnet test -c Release --max-parallel-test-modules 2 --filter-not-trait Category=ExtraBuilds

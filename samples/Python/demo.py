@@ -54,7 +54,7 @@ def exit_on_signal(number: int, _: object) -> None:
 
 def build() -> Path:
     say("Building the failover CLI")
-    command = ["dotnet", "build", "src/Failover.Cli", "-c", "Release", "-v", "q", "--disable-build-servers", "-p:RunAnalyzers=false"]
+    command = ["dotnet", "build", "src/Failover.Cli", "-c", "Release", "-v", "q", "--disable-build-servers"]
     if subprocess.run(command, cwd=ROOT).returncode != 0:
         sys.exit("The build failed.")
     return ROOT / "artifacts/bin/Failover.Cli/release/Failover.Cli.dll"
