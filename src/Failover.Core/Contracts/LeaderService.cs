@@ -2,7 +2,7 @@ namespace Failover;
 
 /// <summary>
 /// The base class for work that runs only on the leader. Register it with <c>AddLeaderService</c>. A new instance is created in a new
-/// dependency injection scope for each leadership.
+/// dependency injection scope for each leadership. For work that repeats, implement <see cref="ILeaderRound"/> instead.
 /// </summary>
 /// <remarks>
 /// The service starts when the leadership begins. When the leadership ends, <c>lost</c> is cancelled and the task is awaited; during a

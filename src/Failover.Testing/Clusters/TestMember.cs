@@ -49,7 +49,8 @@ public sealed class TestMember
     public IReadOnlyList<PartitionInfo> GetPartitions(string set) =>
         Host.Services.GetRequiredService<ClusterSettings>().PartitionSets.TryGetValue(set, out var registered)
             ? [.. registered.Partitions.Where(partition => Election(partition.Election).IsLeader)]
-            : throw new ArgumentException($"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService.", nameof(set));
+            : throw new ArgumentException(
+                $"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService or AddPartitionSet.", nameof(set));
 
     /// <summary>Returns the election, or null if this member has not registered or joined it.</summary>
     internal ILeaderElection? FindElection(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Find(name);

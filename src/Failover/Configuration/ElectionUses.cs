@@ -11,23 +11,20 @@ internal sealed class ElectionUses : IReadOnlyCollection<ElectionUse>
     /// <inheritdoc/>
     public int Count => _all.Count;
 
-    /// <summary>Adds a registration. Returns false if it already exists.</summary>
-    public bool Add(ElectionUse use)
+    public void Add(ElectionUse use)
     {
         if (!_byElection.TryGetValue(use.Election, out var own))
         {
             _byElection.Add(use.Election, own = []);
         }
 
-        if (own.Contains(use))
-        {
-            return false;
-        }
-
         own.Add(use);
         _all.Add(use);
-        return true;
     }
+
+    /// <summary>Returns the registration that this one would repeat, or null. A round repeats any registration of its class.</summary>
+    public ElectionUse? FindDuplicate(ElectionUse use) =>
+        Of(use.Election).FirstOrDefault(other => other.Loop is null && use.Loop is null ? other == use : other.Job == use.Job);
 
     /// <summary>Returns the registrations for an election, ignoring the case of its name.</summary>
     public IReadOnlyList<ElectionUse> Of(string election) => _byElection.GetValueOrDefault(election) ?? [];

@@ -52,21 +52,12 @@ internal sealed class FailoverRegistrations
     /// <summary>The names of the elections that the application added.</summary>
     public List<string> ElectionNames { get; } = [];
 
-    /// <summary>Those of the <see cref="ElectionNames"/> that were added as an ordinary election or a partition set.</summary>
-    public HashSet<string> OtherNames { get; } = new(StringComparer.OrdinalIgnoreCase);
+    /// <summary>Those of the <see cref="ElectionNames"/> that were added as an ordinary election.</summary>
+    public HashSet<string> OrdinaryNames { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Registers an election, a set or a group, and its defaults, which the configuration overrides.</summary>
-    public void AddElection(string name, Action<ElectionOptions>? configure, bool isGroup = false)
+    /// <summary>Registers the defaults of an election, a set or a group, which the configuration overrides.</summary>
+    public void AddElection(string name, Action<ElectionOptions>? configure)
     {
-        if (isGroup)
-        {
-            Groups.Add(ElectionKey.NormalizeGroup(name));
-        }
-        else
-        {
-            OtherNames.Add(name);
-        }
-
         ElectionNames.Add(name);
         _elections.Add(options =>
         {

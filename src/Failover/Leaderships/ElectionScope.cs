@@ -17,8 +17,8 @@ internal sealed class ElectionScope(IServiceProvider provider, RootServices root
 
     /// <exception cref="InvalidOperationException">The scope does not belong to a partitioned leader service.</exception>
     public PartitionInfo GetPartition() => Run?.Partition ?? throw new InvalidOperationException(
-        $"A PartitionInfo is available only in the scopes of a service that was added with AddPartitionedLeaderService. {Lifetimes} " +
-        "Elsewhere, use IFailoverCluster.FindPartitionSet.");
+        "A PartitionInfo is available only in the scopes of a service of a set that was declared with AddPartitionSet or " +
+        $"AddPartitionedLeaderService. {Lifetimes} Elsewhere, use IFailoverCluster.FindPartitionSet.");
 
     /// <exception cref="InvalidOperationException">The scope does not belong to a leader service of a group.</exception>
     public ElectionKey GetKey()

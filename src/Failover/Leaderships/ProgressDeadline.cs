@@ -1,22 +1,59 @@
+using Failover.Configuration;
+
 namespace Failover.Leaderships;
 
-/// <summary>The time by which a term must next report progress. Thread-safe.</summary>
-/// <remarks>It belongs to the term. If each restart reset it, a service that always throws would never miss it.</remarks>
-/// <param name="timeout">The election's <see cref="ElectionOptions.ProgressTimeout"/>.</param>
-/// <param name="clock">The lease's clock, so that a breakpoint that keeps the lease is no miss.</param>
-internal sealed class ProgressDeadline(TimeSpan timeout, TimeProvider clock)
+/// <summary>The time by which a term must next make progress. Thread-safe.</summary>
+/// <remarks>
+/// It belongs to the term. If each restart reset it, a service that always throws would never miss it. Each loop is timed separately, so
+/// that its rounds cannot hide another loop's hang. All other work shares one time. A report counts for everything.
+/// </remarks>
+internal sealed class ProgressDeadline
 {
-    private long _startedAt = clock.GetTimestamp();
+    private readonly TimeSpan _timeout;
+    private readonly TimeProvider _clock;
+    private readonly LoopProgress[] _loops;
+    private readonly bool _hasOnlyLoops;
+    private long _restartedAt;
+    private long _roundCompletedAt;
     private volatile bool _isMissed;
 
-    /// <summary>Negative once the deadline has passed.</summary>
-    public TimeSpan Remaining => timeout - clock.GetElapsedTime(Volatile.Read(ref _startedAt));
+    /// <param name="timeout">The election's <see cref="ElectionOptions.ProgressTimeout"/>.</param>
+    /// <param name="clock">The lease's clock, so that a breakpoint that keeps the lease is no miss.</param>
+    /// <param name="services">The election's services, including its loops.</param>
+    public ProgressDeadline(TimeSpan timeout, TimeProvider clock, IReadOnlyList<ElectionUse> services)
+    {
+        _timeout = timeout;
+        _clock = clock;
+        _loops = [.. services.Where(use => use.Loop is not null).Select(use => new LoopProgress(use, clock))];
+        _hasOnlyLoops = _loops.Length > 0 && _loops.Length == services.Count;
+        _restartedAt = _roundCompletedAt = clock.GetTimestamp();
+    }
+
+    /// <summary>Negative once the deadline has passed. It is the whole timeout while only waiting loops exist.</summary>
+    public TimeSpan Remaining
+    {
+        get
+        {
+            var since = _hasOnlyLoops ? LoopProgress.Waiting : Volatile.Read(ref _roundCompletedAt);
+            foreach (var loop in _loops)
+            {
+                since = Math.Min(since, loop.WorkingSince);
+            }
+
+            return RemainingFor(since);
+        }
+    }
 
     /// <summary>Whether the deadline has passed. A report clears this, except after <see cref="MarkMissed"/>.</summary>
     public bool IsOverdue => _isMissed || Remaining <= TimeSpan.Zero;
 
-    /// <summary>The latest failure of a service since the last report, or null. For display only.</summary>
+    public IReadOnlyList<LoopProgress> Loops => _loops;
+
+    /// <summary>The latest failure of a service since the last report or completed round, or null. For display only.</summary>
     public string? LastFailure { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
+    /// <summary>Returns a loop that has exceeded the timeout, or null.</summary>
+    public LoopProgress? FindOverdueLoop() => Array.Find(_loops, loop => RemainingFor(loop.WorkingSince) <= TimeSpan.Zero);
 
     public void Report()
     {
@@ -24,8 +61,25 @@ internal sealed class ProgressDeadline(TimeSpan timeout, TimeProvider clock)
         LastFailure = null;
     }
 
-    public void Restart() => Volatile.Write(ref _startedAt, clock.GetTimestamp());
+    /// <summary>Counts a completed round as a report of the services that are not loops.</summary>
+    public void ReportForServices()
+    {
+        Volatile.Write(ref _roundCompletedAt, _clock.GetTimestamp());
+        LastFailure = null;
+    }
+
+    public void Restart() => Volatile.Write(ref _restartedAt, _clock.GetTimestamp());
 
     /// <summary>Records that the member resigns because of this deadline.</summary>
     public void MarkMissed() => _isMissed = true;
+
+    private TimeSpan RemainingFor(long workingSince)
+    {
+        if (workingSince == LoopProgress.Waiting)
+        {
+            return _timeout;
+        }
+
+        return _timeout - _clock.GetElapsedTime(Math.Max(workingSince, Volatile.Read(ref _restartedAt)));
+    }
 }

@@ -22,7 +22,8 @@ internal sealed class ProgressMonitor(
     TimeProvider time,
     ILogger logger)
 {
-    public ProgressDeadline CreateDeadline(SessionLease lease) => new(timeout, lease.TimeProvider);
+    public ProgressDeadline CreateDeadline(SessionLease lease) =>
+        new(timeout, lease.TimeProvider, [.. runners.Select(runner => runner.Use)]);
 
     /// <summary>Runs until the term misses its deadline or is asked to stop. Then <see cref="StuckServiceTracker"/> takes over.</summary>
     public async Task MonitorAsync(HeldLeadership leadership)
@@ -63,7 +64,7 @@ internal sealed class ProgressMonitor(
     {
         var reason = DescribeMiss(leadership, deadline);
         deadline.MarkMissed();
-        driver.Resign(leadership.Election, leadership.Term, VacancyCause.ServiceFailed, reason);
+        leadership.Resign(driver, VacancyCause.ServiceFailed, reason);
         metrics.ServiceFailed(leadership.Election);
         if (!repeats.TryCountMiss(string.Join(", ", runners.Select(runner => runner.Service)), leadership.Election))
         {
@@ -78,7 +79,22 @@ internal sealed class ProgressMonitor(
             return blocked.EarlierRunReason;
         }
 
-        var miss = string.Create(CultureInfo.InvariantCulture, $"leader service reported no progress for {timeout.TotalSeconds:0.###} s");
-        return deadline.LastFailure is { } failure ? $"{miss}; {failure}" : miss;
+        if (deadline.FindOverdueLoop() is { } loop)
+        {
+            return DescribeMiss($"leader service {loop.Use.Job.Name}", DescribeError(loop));
+        }
+
+        // A service that relies on a loop's rounds misses the deadline before that loop does.
+        var failure = deadline.LastFailure ?? deadline.Loops.Select(DescribeError).FirstOrDefault(text => text is not null);
+        return DescribeMiss("leader service", failure);
     }
+
+    private string DescribeMiss(string subject, string? failure)
+    {
+        var miss = string.Create(CultureInfo.InvariantCulture, $"{subject} reported no progress for {timeout.TotalSeconds:0.###} s");
+        return failure is null ? miss : $"{miss}; {failure}";
+    }
+
+    private static string? DescribeError(LoopProgress loop) =>
+        loop.LastError is { } error ? ServiceFailure.Describe(loop.Use.Job.Name, error) : null;
 }

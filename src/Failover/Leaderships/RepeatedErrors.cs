@@ -25,23 +25,10 @@ internal sealed class RepeatedErrors([FromKeyedServices(FailoverClock.Key)] Time
     /// <param name="source">The name of the application's class that threw.</param>
     /// <param name="election">The election for which it was called.</param>
     /// <param name="error">The exception.</param>
-    public bool TryCount(string source, string election, Exception error)
-    {
-        var cause = error.GetBaseException();
-        var kind = new ExceptionKind(source, error.GetType(), cause.GetType(), cause.StackTrace?.Split('\n', 2)[0]);
-        if (!TryCount(kind, election))
-        {
-            return false;
-        }
+    public bool TryCount(string source, string election, Exception error) => TryCount(source, election, error, isRetried: false);
 
-        if (_logger.IsEnabled(LogLevel.Debug))
-        {
-            var printable = LogText.Of(error);
-            _logger.ExceptionRepeated(printable, election, source);
-        }
-
-        return true;
-    }
+    /// <summary>Counts the exception of a round that is retried. Its summary is only a warning, and never hides a failure.</summary>
+    public bool TryCountRetried(string round, string election, Exception error) => TryCount(round, election, error, isRetried: true);
 
     /// <summary>Counts a missed progress deadline if the same services have just missed one. Otherwise the caller logs it.</summary>
     public bool TryCountMiss(string services, string election) => TryCount(new MissKind(services), election);
@@ -59,6 +46,24 @@ internal sealed class RepeatedErrors([FromKeyedServices(FailoverClock.Key)] Time
         {
             Close(kind);
         }
+    }
+
+    private bool TryCount(string source, string election, Exception error, bool isRetried)
+    {
+        var cause = error.GetBaseException();
+        var kind = new ExceptionKind(source, error.GetType(), cause.GetType(), cause.StackTrace?.Split('\n', 2)[0], isRetried);
+        if (!TryCount(kind, election))
+        {
+            return false;
+        }
+
+        if (_logger.IsEnabled(LogLevel.Debug))
+        {
+            var printable = LogText.Of(error);
+            _logger.ExceptionRepeated(printable, election, source);
+        }
+
+        return true;
     }
 
     private bool TryCount(Kind kind, string election)
@@ -101,13 +106,17 @@ internal sealed class RepeatedErrors([FromKeyedServices(FailoverClock.Key)] Time
 
         var names = NameList.Of([.. repeats.Others.Select(ElectionNames.Display)]);
         var first = ElectionNames.Display(repeats.First);
-        if (kind is ExceptionKind exception)
+        switch (kind)
         {
-            _logger.ExceptionsCounted(exception.Source, exception.Type.Name, first, repeats.Others.Count, names);
-        }
-        else
-        {
-            _logger.MissesCounted(first, repeats.Others.Count, names);
+            case ExceptionKind { IsRetried: true } retried:
+                _logger.RoundFailuresCounted(retried.Source, retried.Type.Name, first, repeats.Others.Count, names);
+                break;
+            case ExceptionKind exception:
+                _logger.ExceptionsCounted(exception.Source, exception.Type.Name, first, repeats.Others.Count, names);
+                break;
+            default:
+                _logger.MissesCounted(first, repeats.Others.Count, names);
+                break;
         }
     }
 
@@ -116,7 +125,7 @@ internal sealed class RepeatedErrors([FromKeyedServices(FailoverClock.Key)] Time
     private sealed record MissKind(string Services) : Kind;
 
     /// <summary>Excludes the message, which often names the key.</summary>
-    private sealed record ExceptionKind(string Source, Type Type, Type Cause, string? ThrownAt) : Kind;
+    private sealed record ExceptionKind(string Source, Type Type, Type Cause, string? ThrownAt, bool IsRetried) : Kind;
 
     private sealed record Repeats(string First, ITimer Timer)
     {

@@ -24,9 +24,12 @@ internal sealed class ServiceErrors(
     /// <summary>Whether the service could not work because its host is being disposed without a stop, which is no failure.</summary>
     public bool IsHostDisposed { get; private set; }
 
+    /// <summary>Whether <see cref="Record"/> would attribute the exception to a stop, instead of counting it as a failure.</summary>
+    public bool IsPartOfStop(Exception error) => !leadership.MayBegin || IsCancelledByHost(error) || IsCausedByDisposal(error);
+
     public void Record(Exception error)
     {
-        if (error is ObjectDisposedException && IsContainerDisposed())
+        if (IsCausedByDisposal(error))
         {
             IsHostDisposed = true;
             return;
@@ -36,7 +39,7 @@ internal sealed class ServiceErrors(
         {
             // The request is tested instead of a token, because the service may observe several that are cancelled one after another.
             var isStopping = !leadership.MayBegin || Failure.IsCompleted;
-            if (error is OperationCanceledException && (isStopping || host.IsStopping))
+            if (IsCancelledByHost(error) || (isStopping && error is OperationCanceledException))
             {
                 return;
             }
@@ -58,6 +61,10 @@ internal sealed class ServiceErrors(
             _failure.SetResult(logFailure(error));
         }
     }
+
+    private bool IsCancelledByHost(Exception error) => error is OperationCanceledException && host.IsStopping;
+
+    private bool IsCausedByDisposal(Exception error) => error is ObjectDisposedException && IsContainerDisposed();
 
     private bool IsContainerDisposed()
     {

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Globalization;
+using Failover.Configuration;
 using Failover.Shared;
 
 namespace Failover.Leaderships;
@@ -21,8 +22,10 @@ internal sealed class ServiceRun(HeldLeadership leadership, PartitionInfo? parti
     /// <summary>The partition, or null if the election belongs to no partition set.</summary>
     public PartitionInfo? Partition => partition;
 
+    public required ElectionUse Use { get; init; }
+
     /// <summary>The name of the application's class.</summary>
-    public required string Service { get; init; }
+    public string Service => Use.Job.Name;
 
     public required ElectionOptions Options { get; init; }
 

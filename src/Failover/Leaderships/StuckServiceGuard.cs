@@ -31,7 +31,7 @@ internal sealed class StuckServiceGuard(
     public void ReplaceLeader(ServiceRun run)
     {
         var reason = run.Leadership.IsProgressOverdue
-            ? "Leadership.ReportProgress was not called within ProgressTimeout"
+            ? "it made no progress within ProgressTimeout"
             : "this member is unhealthy or a service of that term has failed";
         switch (run.Options.StuckServiceAction)
         {

@@ -1,3 +1,4 @@
+using Failover.Fencing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests.Architecture;
@@ -5,11 +6,11 @@ namespace Failover.Tests.Architecture;
 /// <summary>Enforces the layers that docs/design/architecture.md describes.</summary>
 public sealed class LayerTests
 {
-    /// <summary>From top to bottom. Fencing is first because no other layer may use it.</summary>
+    /// <summary>From top to bottom.</summary>
     private static readonly string[] Layers =
     [
-        "Fencing", "Hosting", "Administration", "Leaderships", "Driver", "Membership",
-        "Leases", "Raft", "Storage", "Transport", "Configuration", "Diagnostics",
+        "Hosting", "Administration", "Leaderships", "Driver", "Membership",
+        "Leases", "Raft", "Fencing", "Storage", "Transport", "Configuration", "Diagnostics",
     ];
 
     /// <summary>Public types keep their released namespace. Those that are not listed here are options.</summary>
@@ -42,6 +43,12 @@ public sealed class LayerTests
         ["Fencing", "Storage"],
         References.Where(reference => LayerOf(reference.From) == "Fencing")
             .Select(reference => LayerOf(reference.To)).OfType<string>().Distinct().Order());
+
+    [Fact]
+    public void Other_layers_use_only_the_exception_of_fencing() => Assert.Equal(
+        [typeof(StaleTermException)],
+        References.Where(reference => LayerOf(reference.To) == "Fencing" && LayerOf(reference.From) != "Fencing")
+            .Select(reference => reference.To).Distinct());
 
     [Fact]
     public void Only_the_Raft_layer_uses_DotNext() => Assert.Equal(

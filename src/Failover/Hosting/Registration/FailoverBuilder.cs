@@ -28,6 +28,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     public IFailoverBuilder AddElection(string name, Action<ElectionOptions>? configure = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        Registrations.OrdinaryNames.Add(name);
         Registrations.AddElection(name, configure);
         _keyedElections.Add(name);
         return this;
@@ -44,10 +45,23 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         return this;
     }
 
+    /// <summary>See <see cref="FailoverBuilderExtensions.AddLeaderLoop"/>.</summary>
+    public void AddLeaderLoop<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TRound>(
+        string election, TimeSpan interval, Action<LeaderLoopOptions>? configure)
+        where TRound : class, ILeaderRound
+    {
+        var use = new ElectionUse(nameof(AddLeaderLoop), typeof(LoopLeaderService), election) { Job = typeof(TRound) };
+        AddLeaderService(use with { Loop = LoopSettings.Create(use.Call, interval, configure) });
+        Services.TryAddSingleton<LoopLeaderService>();
+        Services.TryAddScoped<TRound>();
+        _keyedElections.Add(election);
+    }
+
     /// <summary>See <see cref="FailoverBuilderExtensions.AddElectionGroup"/>.</summary>
     public void AddElectionGroup(string name, Action<ElectionOptions>? configure)
     {
-        Registrations.AddElection(name, configure, isGroup: true);
+        Registrations.Groups.Add(ElectionKey.NormalizeGroup(name));
+        Registrations.AddElection(name, configure);
         AddElectionKey();
     }
 
@@ -75,6 +89,14 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         PartitionSet set, Action<ElectionOptions>? configure)
         where TService : LeaderService
     {
+        AddPartitionSet(set, configure);
+        AddLeaderService(new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true });
+        Services.TryAddScoped<TService>();
+    }
+
+    /// <summary>See <see cref="FailoverBuilderExtensions.AddPartitionSet"/>.</summary>
+    public void AddPartitionSet(PartitionSet set, Action<ElectionOptions>? configure)
+    {
         if (Registrations.PartitionSets.TryGetValue(set.Name, out var previous) && previous.Count != set.Count)
         {
             throw new ArgumentException(
@@ -82,12 +104,9 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
                 "Use that count, or another name.");
         }
 
-        var use = new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true };
-        AddLeaderService(use);
         Registrations.PartitionSets.TryAdd(set.Name, set);
         Registrations.AddElection(set.Name, configure);
         Services.TryAddScoped(provider => provider.GetRequiredService<ElectionScope>().GetPartition());
-        Services.TryAddScoped<TService>();
         foreach (var partition in set.Partitions)
         {
             _keyedElections.Add(partition.Election);
@@ -197,9 +216,11 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
     private static void Add(ElectionUses uses, ElectionUse use)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(use.Election, "election");
-        if (!uses.Add(use))
+        if (uses.FindDuplicate(use) is { } earlier)
         {
-            throw new ArgumentException($"{use.Call} has already been called.", nameof(use));
+            throw new ArgumentException($"{earlier.Call} has already been called. Remove one of the two calls, or use another election.");
         }
+
+        uses.Add(use);
     }
 }

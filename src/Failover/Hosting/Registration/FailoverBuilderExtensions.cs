@@ -11,6 +11,31 @@ namespace Failover;
 public static class FailoverBuilderExtensions
 {
     /// <summary>
+    /// Repeats a round of work on the leader of an election, or of each key or partition. Every term starts a round, a round must be safe
+    /// to repeat, and its fields last for one round.
+    /// </summary>
+    /// <remarks>
+    /// A round that throws is retried after 1 s, and the delay doubles up to the interval. After
+    /// <see cref="LeaderLoopOptions.RetryPeriod"/>, or at once for a <see cref="Fencing.StaleTermException"/>, the loop fails like a
+    /// <see cref="LeaderService"/>. To detect a round that hangs, set <see cref="ElectionOptions.ProgressTimeout"/>. The loop's delays do
+    /// not use the application's <see cref="TimeProvider"/>.
+    /// </remarks>
+    /// <typeparam name="TRound">The type of the work, which is resolved from a new scope for each round.</typeparam>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
+    /// <param name="election">The name of the election, group or partition set, which may be registered before or after this call.</param>
+    /// <param name="interval">The time between the starts of rounds, from 1 ms to 1 hour. Rounds never overlap or catch up.</param>
+    /// <param name="configure">An optional delegate that changes the loop's other settings.</param>
+    /// <exception cref="ArgumentException">The name or a time is invalid, or the class is already registered for that election.</exception>
+    public static IFailoverBuilder AddLeaderLoop<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TRound>(
+        this IFailoverBuilder builder, string election, TimeSpan interval, Action<LeaderLoopOptions>? configure = null)
+        where TRound : class, ILeaderRound
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        FailoverServices.GetOrAdd(builder.Services).AddLeaderLoop<TRound>(election, interval, configure);
+        return builder;
+    }
+
+    /// <summary>
     /// Runs an existing hosted service, such as a <see cref="BackgroundService"/>, only on the leader of an election. A new instance is
     /// created and started when each leadership begins, and stopped when it ends.
     /// </summary>
@@ -60,8 +85,8 @@ public static class FailoverBuilderExtensions
     }
 
     /// <summary>
-    /// Declares a group of elections, one for each key. The keys come from <see cref="UseKeys"/> or <see cref="IElectionGroups"/>. Leader
-    /// services and handlers that are added under the group's name apply to each of its elections.
+    /// Declares a group of elections, one for each key. The keys come from <see cref="UseKeys"/> or <see cref="IElectionGroups"/>. Loops,
+    /// leader services and handlers that are added under the group's name apply to each of its elections.
     /// </summary>
     /// <remarks>
     /// A leader service receives its <see cref="ElectionKey"/> through constructor injection. Every member of the cluster must run a
@@ -106,6 +131,20 @@ public static class FailoverBuilderExtensions
         var options = new KeySourceOptions();
         configure?.Invoke(options);
         FailoverServices.GetOrAdd(builder.Services).UseKeys<TSource>(group, interval, options);
+        return builder;
+    }
+
+    /// <summary>
+    /// Declares a set of partitions, which are spread evenly over the members. Loops, leader services and handlers that are added under the
+    /// set's name apply to each partition. A round or a service receives its <see cref="PartitionInfo"/> through constructor injection.
+    /// </summary>
+    /// <inheritdoc cref="AddPartitionedLeaderService" path="/remarks|/param"/>
+    /// <exception cref="ArgumentException">The name or the count is invalid, or the set already has another count.</exception>
+    public static IFailoverBuilder AddPartitionSet(
+        this IFailoverBuilder builder, string name, int partitions, Action<ElectionOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        FailoverServices.GetOrAdd(builder.Services).AddPartitionSet(new PartitionSet(name, partitions), configure);
         return builder;
     }
 

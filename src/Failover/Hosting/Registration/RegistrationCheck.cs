@@ -40,6 +40,7 @@ internal sealed class RegistrationCheck(
             }
         }
 
+        WarnOfSingletons();
         WarnOfUnnamedElections();
         foreach (var unused in FindUnusedLeaderServices())
         {
@@ -55,6 +56,11 @@ internal sealed class RegistrationCheck(
         if (!hosted.Contains(typeof(AuditPump)))
         {
             WarnIfRegistered(typeof(IAuditSink), nameof(builder.AddAuditSink));
+        }
+
+        foreach (var unused in FindUnusedRounds())
+        {
+            _logger.ServiceNeverCalled(unused.Name, nameof(builder.AddLeaderLoop));
         }
 
         foreach (var unused in FindUnusedKeySources())
@@ -76,6 +82,30 @@ internal sealed class RegistrationCheck(
         $"every member. Remove that call. If a library makes it, remove the IHostedService descriptor of {everywhere.Name} from the " +
         "service collection before you call AddLeaderHostedService. Do not do this for MassTransit, whose bus must keep running. " +
         "See docs/guides/hosted-services.md#masstransit.";
+
+    /// <summary>The registration stays in effect, because a class that can be started again works as a singleton.</summary>
+    private void WarnOfSingletons()
+    {
+        foreach (var use in builder.Registrations.LeaderServices.DistinctBy(use => use.Job))
+        {
+            if (FindRegistration(use.Job) is { Lifetime: ServiceLifetime.Singleton } singleton)
+            {
+                _logger.ServiceIsSingleton(use.Call, use.Job.Name, DescribeSingleton(singleton), use.Loop is null ? "term" : "round");
+            }
+        }
+    }
+
+    private static string DescribeSingleton(ServiceDescriptor singleton)
+    {
+        var service = singleton.ServiceType;
+        return singleton switch
+        {
+            { ImplementationInstance: not null } => $"AddSingleton<{service.Name}>(instance)",
+            { ImplementationFactory: not null } => $"AddSingleton<{service.Name}>(factory)",
+            { ImplementationType: { } type } when type != service => $"AddSingleton<{service.Name}, {type.Name}>()",
+            _ => $"AddSingleton<{service.Name}>()",
+        };
+    }
 
     /// <summary>A service of a group or a partition set would receive the host's only ordinary election, and might resign it.</summary>
     private void WarnOfUnnamedElections()
@@ -133,6 +163,20 @@ internal sealed class RegistrationCheck(
             .Select(TypeOf)
             .Where(type => type.IsSubclassOf(typeof(LeaderService)) && !type.ContainsGenericParameters)
             .Where(type => !used.Any(service => service.IsAssignableFrom(type)))
+            .Distinct();
+    }
+
+    /// <summary>If the application added any leader service or loop, that may call the rounds.</summary>
+    private IEnumerable<Type> FindUnusedRounds()
+    {
+        if (builder.Registrations.LeaderServices.Count > 0)
+        {
+            return [];
+        }
+
+        return builder.Services.Where(service => !service.IsKeyedService)
+            .Select(TypeOf)
+            .Where(type => type.IsAssignableTo(typeof(ILeaderRound)))
             .Distinct();
     }
 

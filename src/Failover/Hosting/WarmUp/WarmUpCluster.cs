@@ -106,7 +106,8 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         });
         if (Candidates.Contains(address))
         {
-            failover.AddElection(Election).AddLeaderService<Leader>(Election).AddLeaderHostedService<HostedLeader>(Election);
+            failover.AddElection(Election).AddLeaderService<Leader>(Election).AddLeaderHostedService<HostedLeader>(Election)
+                .AddLeaderLoop<Round>(Election, TimeSpan.FromHours(1));
         }
 
         _members.Add(address, services.BuildServiceProvider());
@@ -132,6 +133,12 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
             Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
+    }
+
+    /// <summary>Compiles the code that runs a loop.</summary>
+    private sealed class Round : ILeaderRound
+    {
+        public Task RunAsync(Leadership leadership, CancellationToken lost) => Task.Delay(UntilAwaited, TimeProvider.System, lost);
     }
 
     /// <summary>Keeps these metrics away from listeners of the <c>Failover</c> meter.</summary>
