@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using Failover.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -15,7 +13,7 @@ internal sealed class RaftServer : IAsyncDisposable
     private readonly InboundChannels _inbound;
     private readonly ILogger _logger;
     private readonly CancellationTokenSource _stopping = new();
-    private readonly ConcurrentDictionary<Task, bool> _work = new();
+    private readonly PendingTasks _work;
     private readonly Task _accepting;
 
     public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound, ILogger logger)
@@ -23,6 +21,7 @@ internal sealed class RaftServer : IAsyncDisposable
         _logger = logger;
         _inbound = inbound;
         _node = node;
+        _work = new PendingTasks(logger);
         _accepting = AcceptAsync(port);
     }
 
@@ -31,11 +30,7 @@ internal sealed class RaftServer : IAsyncDisposable
     {
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        while (!_work.IsEmpty)
-        {
-            await Task.WhenAll(_work.Keys).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
+        await _work.DrainAsync().ConfigureAwait(false);
         _stopping.Dispose();
     }
 
@@ -45,17 +40,8 @@ internal sealed class RaftServer : IAsyncDisposable
         await foreach (var channel in port.AcceptedRaft.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
         {
             // Close channels that were opened under a different voter set.
-            Track(channel.VoterSetHash == voterSetHash ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
+            _work.Track(channel.VoterSetHash == voterSetHash ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
         }
-    }
-
-    private void Track(Task work)
-    {
-        _work[work] = true;
-        work.Discard(_logger);
-        _ = work.ContinueWith(
-            done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
-            TaskScheduler.Default);
     }
 
     private async Task ServeAsync(IFrameChannel channel)
@@ -84,14 +70,14 @@ internal sealed class RaftServer : IAsyncDisposable
                     channel.TrySend(RaftFrame.EncodeResponse(number, immediate));
                     if (_node.AdvancesCommitIndex(request))
                     {
-                        Track(committing = CommitAsync(channel, request, committing));
+                        _work.Track(committing = CommitAsync(channel, request, committing));
                     }
 
                     continue;
                 }
 
                 await slots.WaitAsync(_stopping.Token).ConfigureAwait(false);
-                Track(RespondAsync(channel, number, request, slots));
+                _work.Track(RespondAsync(channel, number, request, slots));
             }
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
