@@ -186,7 +186,7 @@ internal sealed class ApplicationCalls(DriverContext context, DriverSettings set
 
         try
         {
-            return await response.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+            return await response.Task.IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Shared;
 
@@ -15,6 +16,16 @@ internal static partial class DiscardedTasks
             CancellationToken.None,
             TaskContinuationOptions.OnlyOnFaulted | TaskContinuationOptions.ExecuteSynchronously,
             TaskScheduler.Default);
+    }
+
+    /// <summary>
+    /// Returns the task, for a caller that may stop waiting for it. A failure after that moment is ignored, instead of raising
+    /// <see cref="TaskScheduler.UnobservedTaskException"/> in the application.
+    /// </summary>
+    public static Task<T> IgnoreLateFailure<T>(this Task<T> task)
+    {
+        task.Discard(NullLogger.Instance);
+        return task;
     }
 
     [LoggerMessage(1423, LogLevel.Error, "The background operation '{Operation}' failed unexpectedly.")]

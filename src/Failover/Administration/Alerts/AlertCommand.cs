@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text.Json;
+using Failover.Shared;
 
 namespace Failover.Administration;
 
@@ -25,7 +26,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
                 new ProcessStartInfo(program, [alert.Text]) { RedirectStandardInput = true, RedirectStandardError = true })!;
             try
             {
-                var errorLine = ReadLastErrorLineAsync(process.StandardError);
+                var errorLine = ReadLastErrorLineAsync(process.StandardError).IgnoreLateFailure();
                 await WriteAsync(process, alert, cancellationToken).ConfigureAwait(false);
                 await process.WaitForExitAsync(cancellationToken).ConfigureAwait(false);
                 return process.ExitCode == 0

@@ -1,6 +1,7 @@
 using Failover.Diagnostics;
 using Failover.Leases;
 using Failover.Operations;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -80,7 +81,7 @@ internal sealed class AlertReceivers : IDisposable
         {
             // A receiver that ignores its token is abandoned. One that observes it gets the time to clean up, such as to end a process.
             var token = linked.Token;
-            return await Task.Run(() => attempt(token), token)
+            return await Task.Run(() => attempt(token), token).IgnoreLateFailure()
                 .WaitAsync(AttemptTimeout + SupervisedLoop.StopTimeout, _time, CancellationToken.None).ConfigureAwait(false);
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Failover.Configuration;
 using Failover.Following;
+using Failover.Shared;
 using Failover.Transport;
 
 namespace Failover.Membership;
@@ -156,7 +157,7 @@ internal sealed class VoterConnector(
     {
         try
         {
-            var targets = await lookup.WaitAsync(AttemptTimeout, timeProvider, cancellationToken).ConfigureAwait(false);
+            var targets = await lookup.IgnoreLateFailure().WaitAsync(AttemptTimeout, timeProvider, cancellationToken).ConfigureAwait(false);
             return await search.Race.RunAsync(targets.Shuffle().Select(Attempt), cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (error is SocketException or TimeoutException or OperationCanceledException)

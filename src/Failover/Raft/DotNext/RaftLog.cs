@@ -2,6 +2,7 @@ using DotNext.Net.Cluster.Consensus.Raft;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Sessions;
+using Failover.Shared;
 using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -228,7 +229,7 @@ internal sealed class RaftLog : IReplicatedLog
         await using var registration = leadership.Ended.UnsafeRegister(
             static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
             proposal).ConfigureAwait(false);
-        return await proposal.Applied.WaitAsync(cancellationToken).ConfigureAwait(false);
+        return await proposal.Applied.IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Whether other members' leases depend on this Raft leader's thread pool, on which DotNext commits and applies.</summary>
@@ -317,14 +318,16 @@ internal sealed class RaftLog : IReplicatedLog
 
     private async Task CloseAsync()
     {
+        var closing = DisposePartsAsync();
         try
         {
-            await DisposePartsAsync().WaitAsync(_settings.SnapshotTimeout, _time).ConfigureAwait(false);
+            await closing.WaitAsync(_settings.SnapshotTimeout, _time).ConfigureAwait(false);
             HasClosed = true;
         }
         catch (TimeoutException)
         {
             _logger.CloseTimedOut(_settings.SnapshotTimeout);
+            closing.Discard(_logger);
         }
         catch (Exception error)
         {

@@ -155,19 +155,10 @@ internal sealed class MemberLink : IAsyncDisposable
         RaftFrame.Kind kind, long number, ReadOnlyMemory<byte> piece, TimeSpan? limit, CancellationToken token)
     {
         var connection = _connection ?? throw Ended();
-        var response = new TaskCompletionSource<RaftResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var isSent = TrySend(connection, kind, number, piece, received =>
-        {
-            if (received is { } value)
-            {
-                response.TrySetResult(value);
-            }
-            else
-            {
-                response.TrySetException(Ended());
-            }
-        });
-        if (!isSent)
+
+        // A closed channel is a null result, because an exception would stay unobserved if the wait has already ended.
+        var response = new TaskCompletionSource<RaftResponse?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (!TrySend(connection, kind, number, piece, response.SetResult))
         {
             throw Ended();
         }
@@ -179,7 +170,8 @@ internal sealed class MemberLink : IAsyncDisposable
             {
                 try
                 {
-                    return await response.Task.WaitAsync(limit + (4 * RoundTrip) ?? Limit, _time, token).ConfigureAwait(false);
+                    return await response.Task.WaitAsync(limit + (4 * RoundTrip) ?? Limit, _time, token).ConfigureAwait(false)
+                        ?? throw Ended();
                 }
                 catch (TimeoutException) when (limit is null && !IsSilent && _time.GetElapsedTime(began) < _settings.SnapshotTimeout)
                 {

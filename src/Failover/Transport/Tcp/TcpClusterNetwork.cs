@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Shared;
 
 namespace Failover.Transport;
 
@@ -34,7 +35,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         var addresses = useCache
             ? (await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false))
                 .SelectMany(group => group).Select(target => target.Address)
-            : await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken).ConfigureAwait(false);
+            : await (lookUp ?? LookUpAsync)(name).IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
@@ -151,7 +152,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             case IPEndPoint address:
                 return [address];
             case DnsEndPoint name:
-                var addresses = await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken).ConfigureAwait(false);
+                var addresses = await (lookUp ?? LookUpAsync)(name).IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
                 return addresses.Select(address => new IPEndPoint(address, name.Port));
             default:
                 throw new NotSupportedException($"The address '{endpoint}' is neither an IP address nor a host name with a port.");
