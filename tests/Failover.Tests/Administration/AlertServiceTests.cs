@@ -56,7 +56,21 @@ public sealed class AlertServiceTests : IAsyncDisposable
 
         await EndStartAsync();
 
-        await AssertSentOnlyAfterAsync(seconds: 30, Alert.NoMajority);
+        var alert = await AssertSentOnlyAfterAsync(seconds: 30, Alert.NoMajority);
+        Assert.DoesNotContain("still starting", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_start_that_hangs_delays_the_watch_by_five_minutes_and_is_named_as_the_cause()
+    {
+        SetSession(false);
+        await BeginStartAsync();
+
+        await _harness.Time.PassAsync(TimeSpan.FromMinutes(5));
+        await _harness.Time.WaitForTimerAsync(Second);
+
+        var alert = await AssertSentOnlyAfterAsync(seconds: 30, Alert.NoMajority);
+        Assert.Contains("Its host is still starting.", alert.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -155,12 +169,12 @@ public sealed class AlertServiceTests : IAsyncDisposable
         }
     }
 
-    private async Task AssertSentOnlyAfterAsync(int seconds, string alertEvent)
+    private async Task<Alert> AssertSentOnlyAfterAsync(int seconds, string alertEvent)
     {
         await PassAsync(seconds - 3);
         await AssertNothingSentAsync();
         await PassAsync(seconds: 5);
-        await ReceiveAsync(alertEvent);
+        return await ReceiveAsync(alertEvent);
     }
 
     /// <summary>Alerts are delivered in order, so one that is due at once arrives next only if no other was sent.</summary>
@@ -173,11 +187,13 @@ public sealed class AlertServiceTests : IAsyncDisposable
     }
 
     /// <summary>Also waits until the service has logged the rejection, so that the clock cannot time out the request.</summary>
-    private async Task ReceiveAsync(string alertEvent)
+    private async Task<Alert> ReceiveAsync(string alertEvent)
     {
         var request = await _webhook.NextAsync().SoonAsync();
-        Assert.Equal(alertEvent, JsonSerializer.Deserialize(request.Split("\r\n\r\n")[1], AlertJson.Default.Alert)?.Event);
+        var alert = JsonSerializer.Deserialize(request.Split("\r\n\r\n")[1], AlertJson.Default.Alert)!;
+        Assert.Equal(alertEvent, alert.Event);
         await _harness.Logs.NextAsync(1532);
+        return alert;
     }
 
     private sealed class ScriptedOperations(TimeProvider time) : IFailoverOperations

@@ -26,6 +26,9 @@ internal sealed class AlertService(
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long the host may take to start before a missing session counts as an outage.</summary>
+    private static readonly TimeSpan MaxStartTime = TimeSpan.FromMinutes(5);
+
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.AlertService);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -51,8 +54,8 @@ internal sealed class AlertService(
 
         async Task WatchAsync()
         {
-            // A member joins only after all hosted services have started. Until then, a missing session is not an outage.
-            await start.Ended.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // A member joins only after all hosted services have started. A slow start is not an outage, but one that hangs is.
+            await start.Ended.WaitAsync(MaxStartTime, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await new SupervisedLoop("alerts", EvaluateAsync, time, _logger) { Interval = () => Interval }
                 .RunAsync(stoppingToken).ConfigureAwait(false);
         }
@@ -61,6 +64,11 @@ internal sealed class AlertService(
         {
             // The status is read first, so that the state is not older than the session that the status reports.
             var (status, state, now) = (operations.Status, feed.State, time.GetElapsedTime(began));
+            if (!start.Ended.IsCompleted && status is { HasSession: false, Outage: null })
+            {
+                status = status with { Outage = "Its host is still starting. Check for a hosted service that blocks the start." };
+            }
+
             foreach (var alert in watch.Evaluate(status, state, now, feed.Abandonment, driver.IsStopping)
                 .Concat(services.Evaluate(status, state, now, feed.Clock.Now))
                 .Concat(stuckServices.Evaluate(status, now))
