@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Failover.Administration;
 using Failover.Audit;
 
 namespace Failover.Cli.Commands;
@@ -98,10 +99,17 @@ internal sealed class AuditVerifyCommand : CliCommand
     {
         // A member may be appending to the file. On Windows, the default sharing mode would fail either its write or this read.
         using var reader = new StreamReader(file, new FileStreamOptions { Share = FileShare.ReadWrite });
+        var lines = new LineReader(reader, JsonLinesAuditSink.MaxLineLength);
         var number = 0L;
-        while (await reader.ReadLineAsync(cancellationToken) is { } line)
+        while (await lines.ReadLineAsync(cancellationToken) is { } line)
         {
             number++;
+            if (lines.IsPartial)
+            {
+                var limit = Words.Number(JsonLinesAuditSink.MaxLineLength);
+                throw InvalidLine(file, number, $"this is not an audit record, because it is longer than {limit} characters.");
+            }
+
             if (!string.IsNullOrWhiteSpace(line))
             {
                 check.Add(Decode(line, file, number), number);
@@ -119,12 +127,15 @@ internal sealed class AuditVerifyCommand : CliCommand
         }
         catch (JsonException)
         {
-            throw new CliException(ExitCode.Failed, $"{file}, line {Words.Number(number)}: this is not an audit record.")
-            {
-                Next = ["The file must contain one record per line, as written by 'failover audit export'."],
-            };
+            throw InvalidLine(file, number, "this is not an audit record.");
         }
     }
+
+    private static CliException InvalidLine(string file, long number, string problem) =>
+        new(ExitCode.Failed, $"{file}, line {Words.Number(number)}: {problem}")
+        {
+            Next = ["The file must contain one record per line, as written by 'failover audit export'."],
+        };
 
     private static void Print(Call call, ChainReport report)
     {

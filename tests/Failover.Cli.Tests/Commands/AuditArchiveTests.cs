@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Failover.Audit;
+using Failover.Raft;
 
 namespace Failover.Cli.Tests.Commands;
 
@@ -90,6 +91,31 @@ public sealed class AuditArchiveTests : IDisposable
         Assert.Contains("Intact: 15 records in 2 histories, each with an unbroken hash chain.", _tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("Identical repetitions of earlier records: 2.", _tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("begins in line 13, with record 1: the cluster was reinitialized.", _tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_record_as_long_as_the_largest_log_entry_verifies()
+    {
+        var trail = AuditHistories.Create(new string('x', EntryEnvelope.MaxEntryLength), 1);
+
+        var report = await VerifyAsync([.. trail.Records], exitCode: 0);
+
+        Assert.Equal(trail.Head, report.GetProperty("head").GetString());
+    }
+
+    [Fact]
+    public async Task A_line_far_longer_than_any_record_is_rejected_with_the_limit()
+    {
+        var file = Write(Read("o1-2"));
+        await using (var stream = File.OpenWrite(file))
+        {
+            stream.SetLength(16 * 1024 * 1024);
+        }
+
+        Assert.Equal(1, await _tool.RunAsync("audit", "verify", "--file", file));
+
+        Assert.Contains("line 3: this is not an audit record", _tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("8388608", _tool.Error.Text, StringComparison.Ordinal);
     }
 
     /// <summary>Reads ranges such as <c>o4-15</c>, which stands for records 4 to 15 of the old history.</summary>

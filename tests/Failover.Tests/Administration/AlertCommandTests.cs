@@ -52,6 +52,19 @@ public sealed class AlertCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Output_without_a_line_break_is_read_in_parts()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The program is a shell script.");
+        await using var output = new StringWriter();
+        var program = Write("#!/bin/sh\nprintf '%-16384s%s' sending 'no key' >&2\nexit 3\n", isExecutable: true);
+
+        var problem = await new AlertCommand(program) { ErrorOutput = output }.SendAsync(Alert, Cancelled);
+
+        Assert.Equal("it exited with code 3: no key", problem!.Text);
+        Assert.Equal($"{"sending",-16_384}\nno key\n", output.ToString());
+    }
+
+    [Fact]
     public async Task A_program_on_the_PATH_or_in_the_application_directory_is_found()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The programs are those of Unix.");

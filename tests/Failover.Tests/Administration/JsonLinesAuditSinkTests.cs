@@ -116,6 +116,21 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
     }
 
     [Fact]
+    public async Task A_line_far_longer_than_any_record_is_reported_with_the_limit_and_kept()
+    {
+        const int Length = JsonLinesAuditSink.MaxLineLength + 1;
+        var sink = new JsonLinesAuditSink(FileName);
+        await sink.WriteAsync([Record(1)], Cancelled);
+        var before = new FileInfo(FileName).Length;
+        File.AppendAllText(FileName, new string('x', Length));
+
+        var error = await Assert.ThrowsAsync<InvalidDataException>(async () => await sink.ReadLastNumberAsync(Cancelled));
+
+        Assert.Contains("longer than 8388608 characters", error.Message, StringComparison.Ordinal);
+        Assert.Equal(before + Length, new FileInfo(FileName).Length);
+    }
+
+    [Fact]
     public async Task A_UTF16_file_is_reported_and_kept()
     {
         var sink = new JsonLinesAuditSink(FileName);

@@ -8,12 +8,18 @@ namespace Failover.Administration;
 /// <summary>Runs a program for each alert. No shell is involved, so the alert text is never interpreted.</summary>
 internal sealed class AlertCommand(string program) : IAlertReceiver
 {
+    /// <summary>A longer line on stderr is forwarded as several, so that a program cannot exhaust this member's memory.</summary>
+    private const int MaxLineLength = 16 * 1024;
+
     /// <summary>Limits the wait for stderr, which a child process may keep open after the program has exited.</summary>
     private static readonly TimeSpan ErrorOutputTimeout = TimeSpan.FromSeconds(1);
 
     public string Name => $"The command '{program}'";
 
     public string Kind => "command";
+
+    /// <summary>Receives the program's stderr in place of the console. For tests.</summary>
+    internal TextWriter? ErrorOutput { get; init; }
 
     public Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken) =>
         Task.FromResult(CommandFile.FindProblem(program) is { } problem ? new AlertProblem(problem, IsTransient: false) : null);
@@ -60,12 +66,13 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     }
 
     /// <summary>Forwards the program's stderr until it closes, and returns the last non-blank line.</summary>
-    private static async Task<string?> ReadLastErrorLineAsync(StreamReader errors)
+    private async Task<string?> ReadLastErrorLineAsync(StreamReader errors)
     {
+        var lines = new LineReader(errors, MaxLineLength);
         string? last = null;
-        while (await errors.ReadLineAsync().ConfigureAwait(false) is { } line)
+        while (await lines.ReadLineAsync(CancellationToken.None).ConfigureAwait(false) is { } line)
         {
-            await Console.Error.WriteLineAsync(line).ConfigureAwait(false);
+            await (ErrorOutput ?? Console.Error).WriteLineAsync(line).ConfigureAwait(false);
             last = string.IsNullOrWhiteSpace(line) ? last : line;
         }
 

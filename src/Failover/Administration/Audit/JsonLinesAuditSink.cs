@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Failover.Audit;
+using Failover.Raft;
 using Failover.Serialization;
 using Failover.Storage;
 
@@ -13,8 +14,15 @@ namespace Failover.Administration;
 /// </remarks>
 internal sealed class JsonLinesAuditSink(string path, AuditSpace? space = null) : IAuditSink
 {
+    /// <summary>The most characters that are read as one line. A record's texts come from the log, so every record is shorter.</summary>
+    public const int MaxLineLength = 2 * EntryEnvelope.MaxEntryLength;
+
     /// <summary>How much of the file's end is checked. A crash can damage only the last write, which is usually far smaller.</summary>
     private const int TailBytes = 256 * 1024;
+
+    private const string Remedy =
+        "Find it with 'failover audit verify --file' and correct it, or move the file elsewhere. " +
+        "A new file will be created with the records that the cluster still retains.";
 
     /// <summary>Flushes the file to the disk. Tests replace it.</summary>
     internal Action<FileStream> Flush { get; init; } = DiskFlush.File;
@@ -61,14 +69,15 @@ internal sealed class JsonLinesAuditSink(string path, AuditSpace? space = null) 
     {
         file.Position = offset;
         using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
+        var lines = new LineReader(reader, MaxLineLength);
         if (offset > 0)
         {
             // The offset is usually in the middle of a line.
-            _ = await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false);
+            _ = await ReadLineAsync(lines, cancellationToken).ConfigureAwait(false);
         }
 
         AuditRecord? last = null;
-        for (var number = 1L; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
+        for (var number = 1L; await ReadLineAsync(lines, cancellationToken).ConfigureAwait(false) is { } line; number++)
         {
             if (string.IsNullOrWhiteSpace(line))
             {
@@ -82,16 +91,12 @@ internal sealed class JsonLinesAuditSink(string path, AuditSpace? space = null) 
             catch (JsonException error)
             {
                 // Only a truncated last line is repaired, by removing it.
-                var isTruncatedEnd = reader.Peek() < 0 && IsTruncated(line);
+                var isTruncatedEnd = IsTruncated(line) && await ReadLineAsync(lines, cancellationToken).ConfigureAwait(false) is null;
                 var start = isTruncatedEnd ? FindLastLine(file) : file.Length;
                 if (start == file.Length)
                 {
                     var place = offset == 0 ? $"Line {number}" : "A line near the end";
-                    throw new InvalidDataException(
-                        $"{place} of the audit file '{path}' is not an audit record. " +
-                        "Find it with 'failover audit verify --file' and correct it, or move the file elsewhere. " +
-                        "A new file will be created with the records that the cluster still retains.",
-                        error);
+                    throw new InvalidDataException($"{place} of the audit file '{path}' is not an audit record. {Remedy}", error);
                 }
 
                 file.SetLength(start);
@@ -100,6 +105,17 @@ internal sealed class JsonLinesAuditSink(string path, AuditSpace? space = null) 
         }
 
         return last;
+    }
+
+    private async ValueTask<string?> ReadLineAsync(LineReader lines, CancellationToken cancellationToken)
+    {
+        var line = await lines.ReadLineAsync(cancellationToken).ConfigureAwait(false);
+        if (lines.IsPartial)
+        {
+            throw new InvalidDataException($"A line of the audit file '{path}' is longer than {MaxLineLength} characters. {Remedy}");
+        }
+
+        return line;
     }
 
     private void Append(IReadOnlyList<AuditRecord> records)
