@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Failover;
 using Microsoft.AspNetCore.Authorization;
@@ -11,7 +12,13 @@ namespace Samples.Tests.Guides;
 /// <summary>The examples of the guide to health checks, in an application that already has an unfiltered health endpoint.</summary>
 public sealed class HealthCheckTests
 {
-    private static readonly DocsPage Page = new("docs/guides/health-checks.md");
+    private const string Guide = "docs/guides/health-checks.md";
+    private const string FilterExample = "// On voters, add ";
+
+    private static readonly string Filter = File.ReadAllText(Path.Combine(Repository.Root, Guide)).Split("```")
+        .Single(block => block.Contains(FilterExample, StringComparison.Ordinal))["csharp".Length..];
+
+    private static readonly DocsPage Page = new(Guide, edit: AddLinkedFilter);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -48,12 +55,49 @@ public sealed class HealthCheckTests
     [Fact]
     public async Task A_joined_replica_that_excludes_the_checks_keeps_serving_while_the_voters_are_down()
     {
-        await using var cluster = CreateCluster("Add the filter to your existing endpoint");
+        await using var cluster = CreateCluster(FilterExample, services => services.AddHealthChecks().AddFailover());
         await cluster.StartAsync();
 
         var replica = await StopVoterAsync(cluster);
 
         await ExistingApplication.AssertUnchangedAsync(replica);
+    }
+
+    [Theory]
+    [InlineData(false, "cache failover-key-sources storefront warm-up")]
+    [InlineData(true, "cache failover-key-sources failover-ready failover-voter-links storefront warm-up")]
+    public async Task The_filter_keeps_the_checks_that_a_rollout_must_wait_for(bool isVoter, string expected)
+    {
+        ConcurrentQueue<string> ran = [];
+        var page = isVoter ? new DocsPage(Guide, edit: AddVoterChecks) : Page;
+        await using var cluster = new RecipeCluster(ExistingApplication.With(page.LoadApplication(FilterExample)), services =>
+        {
+            services.AddHealthChecks().AddFailover(ExistingApplication.Election).AddFailoverVoterLinks().AddFailoverKeySources()
+                .AddCheck("cache", () => HealthCheckResult.Healthy(), ["ready"])
+                .AddCheck("disk", () => HealthCheckResult.Healthy(), ["can-lead"])
+                .AddCheck("warm-up", () => HealthCheckResult.Healthy(), ["can-lead", "ready"]);
+            services.PostConfigure<HealthCheckServiceOptions>(options => RecordRuns(options, ran));
+        });
+        await cluster.StartAsync();
+
+        await GetAsync(isVoter ? cluster.Leader : cluster.Standby, "/health");
+
+        Assert.Equal(expected.Split(' '), ran.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_joined_replica_is_not_ready_until_it_has_warmed_up()
+    {
+        var status = HealthStatus.Unhealthy;
+        await using var cluster = CreateCluster("AddCheck<DiskCheck>", services =>
+            services.AddHealthChecks().AddFailover().AddCheck("warm-up", () => new HealthCheckResult(status), ["can-lead", "ready"]));
+        await cluster.StartVoterAsync();
+        var replica = await cluster.JoinAsync("b");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await GetAsync(replica, "/health"));
+
+        status = HealthStatus.Healthy;
+
+        Assert.Equal(HttpStatusCode.OK, await GetAsync(replica, "/health"));
     }
 
     [Fact]
@@ -70,7 +114,7 @@ public sealed class HealthCheckTests
 
     [Theory]
     [InlineData("AddCheck<DiskCheck>", false)]
-    [InlineData("Add the filter to your existing endpoint", false)]
+    [InlineData(FilterExample, false)]
     [InlineData("/health/leader", true)]
     public async Task A_filtered_endpoint_fails_until_the_keys_have_been_read(string example, bool needsElection)
     {
@@ -113,6 +157,36 @@ public sealed class HealthCheckTests
 
     private static RecipeCluster CreateCluster(string example, Action<IServiceCollection>? prepare = null) =>
         new(ExistingApplication.With(Page.LoadApplication(example)), prepare);
+
+    /// <summary>Copies the filter into the two examples that link to it, without the comment that identifies its own example.</summary>
+    private static string AddLinkedFilter(string code)
+    {
+        const string DiskCheck = "public sealed class DiskCheck";
+        var filter = Filter.Replace(FilterExample, "//", StringComparison.Ordinal);
+        return code.Contains("/health/leader", StringComparison.Ordinal)
+            ? code + filter
+            : code.Replace(DiskCheck, $"var app = builder.Build();{filter}{DiskCheck}", StringComparison.Ordinal);
+    }
+
+    /// <summary>Follows the filter's comment.</summary>
+    private static string AddVoterChecks(string code)
+    {
+        var names = Filter.Split(FilterExample)[1].Split('.')[0];
+        return code.Replace("failoverChecks = [", $"failoverChecks = [{names}, ", StringComparison.Ordinal);
+    }
+
+    private static void RecordRuns(HealthCheckServiceOptions options, ConcurrentQueue<string> ran)
+    {
+        foreach (var check in options.Registrations)
+        {
+            var create = check.Factory;
+            check.Factory = services =>
+            {
+                ran.Enqueue(check.Name);
+                return create(services);
+            };
+        }
+    }
 
     private static void AddOrders(IServiceCollection services) => services.AddFailover().AddElection("orders");
 
