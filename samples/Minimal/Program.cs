@@ -5,19 +5,15 @@ using Microsoft.Extensions.Hosting;
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddElection("jobs")
-    .AddLeaderService<Jobs>("jobs");
+    .AddLeaderLoop<Jobs>("jobs", TimeSpan.FromSeconds(5));
 await builder.Build().RunAsync();
 
-/// <summary>Runs only on the leader.</summary>
-internal sealed class Jobs : LeaderService
+/// <summary>One round of work, which runs only on the leader.</summary>
+internal sealed class Jobs : ILeaderRound
 {
-    protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+    public Task RunAsync(Leadership leadership, CancellationToken lost)
     {
         Console.WriteLine($"leading in term {leadership.Term}");
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(5));
-        while (await timer.WaitForNextTickAsync(lost))
-        {
-            Console.WriteLine($"working in term {leadership.Term}");
-        }
+        return Task.CompletedTask;
     }
 }

@@ -48,7 +48,7 @@ public sealed class ProgressRecipeTests
         var page = new DocsPage("docs/getting-started.md", edit: code => code
             .Replace("await app.RunAsync();", "", StringComparison.Ordinal)
             .Replace("$\"hang-", $"$@\"{folder.PathOf("hang-")}", StringComparison.Ordinal));
-        await using var cluster = new RecipeCluster(ExistingApplication.With(page.LoadApplication("AddLeaderService<Dispatcher>")));
+        await using var cluster = new RecipeCluster(ExistingApplication.With(page.LoadApplication("AddLeaderLoop<Dispatcher>")));
         await cluster.StartAsync();
         await AssertTermOutlastsTimeoutAsync(cluster);
 
