@@ -54,10 +54,12 @@ public sealed class OutboxChaosTests : IAsyncDisposable
 
         await Faults.SetPasswordAsync("another-password");
 
-        var alert = await _shop.Alerts.NextAsync();
+        // Each leader retries for 30 s before it fails.
+        var timeout = TimeSpan.FromMinutes(5);
+        var alert = await _shop.Alerts.NextAsync(timeout);
         while (alert.Event != "service-failing")
         {
-            alert = await _shop.Alerts.NextAsync();
+            alert = await _shop.Alerts.NextAsync(timeout);
         }
 
         TestContext.Current.TestOutputHelper!.WriteLine(alert.Text);

@@ -71,7 +71,7 @@ public sealed class OutboxDeadlockTests : IAsyncDisposable
 
         Output.WriteLine($"{Clock.GetElapsedTime(deadlocked).TotalSeconds:F1} s after the deadlock: {alert.Text}");
         Assert.Equal("request-opened", alert.Event);
-        Assert.Single(_shop.Replicas, replica => replica.HasLogged("Relaying messages"));
+        Assert.Single(_shop.Replicas, replica => replica.HasLogged("this member leads"));
         _shop.IsOperatorOnDuty = true;
         await AssertReplacedAsync(leader, places, exitCode);
         Assert.Equal(1, _shop.Approvals);

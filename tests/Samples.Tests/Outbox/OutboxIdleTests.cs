@@ -83,7 +83,7 @@ public sealed class OutboxIdleTests : IAsyncDisposable
         }
 
         await _shop.AssertEveryOrderTakesEffectOnceAsync();
-        Assert.True(leader.HasLogged("The round failed"), "The leader never noticed the restart.");
+        Assert.True(leader.HasLogged("round of OutboxRelay failed"), "The leader never noticed the restart.");
         Assert.Same(leader, await _shop.WaitForLeaderAsync());
         Assert.Equal(term, await ReadTermAsync());
 
