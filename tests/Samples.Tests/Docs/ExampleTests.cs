@@ -27,17 +27,17 @@ public sealed class ExampleTests
     public void Examples_write_the_same_text_in_every_language(string page) => Assert.Empty(new DocsPage(page).TextOfOneLanguage);
 
     [Fact]
-    public Task The_failover_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("DispatcherTests"));
+    public Task The_failover_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("FailoverTests"));
 
     [Fact]
-    public Task The_unit_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("DispatcherUnitTests"));
+    public Task The_unit_test_of_the_testing_guide_passes() => RunAsync(new DocsPage("docs/guides/testing.md").Load("PollerTests"));
 
     [Fact]
     public async Task The_hang_test_of_the_testing_guide_passes()
     {
         try
         {
-            await RunAsync(new DocsPage("docs/guides/testing.md").Load("PollerTests"));
+            await RunAsync(new DocsPage("docs/guides/testing.md").Load("HangTests"));
         }
         finally
         {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Failover;
 using Failover.Operations;
 using Microsoft.AspNetCore.Builder;
@@ -14,10 +15,15 @@ public sealed class EventRecipeTests
         """
         builder.Services.AddSingleton<IAssignments, LoggedAssignments>();
 
-        sealed class LoggedAssignments(ILogger<LoggedAssignments> logger) : IAssignments
+        sealed class LoggedAssignments(IDictionary<int, string> tasks, ILogger<LoggedAssignments> logger) : IAssignments
         {
             public Task DistributeAsync(string[] workers, Leadership leadership, CancellationToken cancellationToken)
             {
+                foreach (var task in tasks.Where(task => !workers.Contains(task.Value)))
+                {
+                    tasks[task.Key] = workers[task.Key % workers.Length];
+                }
+
                 logger.LogInformation("Workers: {Workers}", string.Join(", ", workers));
                 return Task.CompletedTask;
             }
@@ -56,11 +62,13 @@ public sealed class EventRecipeTests
     }
 
     [Fact]
-    public async Task The_assigner_selects_the_available_workers_but_not_a_dedicated_voter()
+    public async Task The_assigner_gives_new_and_orphaned_tasks_to_available_workers_but_not_to_a_dedicated_voter()
     {
-        var buildWorker = Page.LoadApplication("AddLeaderService<Assigner>");
+        ConcurrentDictionary<int, string> tasks = [];
+        var buildWorker = Page.LoadApplication("AddLeaderLoop<Assigner>");
         await using var cluster = new RecipeCluster(
-            builder => builder.Configuration["Failover:Member"] == "a" ? BuildDedicatedVoter(builder) : buildWorker(builder));
+            builder => builder.Configuration["Failover:Member"] == "a" ? BuildDedicatedVoter(builder) : buildWorker(builder),
+            services => services.AddSingleton<IDictionary<int, string>>(tasks));
         await cluster.StartVoterAsync();
         var leader = await cluster.JoinAsync("b");
         await WaitForWorkersAsync(leader, "b");
@@ -70,12 +78,18 @@ public sealed class EventRecipeTests
         await cluster.JoinAsync("d");
         await WaitForWorkersAsync(leader, "b, c, d");
 
+        // The members no longer change, so only the interval can start the round that finds these tasks.
+        tasks[0] = tasks[1] = tasks[2] = "";
+        await Eventually.TrueAsync(() => (tasks[0], tasks[1], tasks[2]) == ("b", "c", "d"));
+
         var drain = new OperatorCommand.DrainMember("d", new OperatorNote("ann", "maintenance", "drain-d"));
         await leader.Get<IFailoverOperations>().ExecuteAsync(drain, TestContext.Current.CancellationToken);
         await WaitForWorkersAsync(leader, "b, c");
+        Assert.Equal("b", tasks[2]);
 
         await leader.Application.StopAsync(TestContext.Current.CancellationToken);
         await WaitForWorkersAsync(successor, "c");
+        Assert.Equal(["c", "c", "c"], tasks.Values);
     }
 
     private static WebApplication BuildDedicatedVoter(WebApplicationBuilder builder)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Failover;
 using Failover.Testing;
@@ -19,13 +20,6 @@ public sealed class GroupRecipeTests
         }
         """;
 
-    private const string ImportRegistration =
-        """
-        builder.Services.AddFailover().AddElectionGroup("tenant").AddLeaderService<ImportWorker>("tenant");
-        builder.Services.AddHttpClient<TenantImport>(http => http.BaseAddress = new("http://imports.example"));
-
-        """;
-
     private const string OtherElections = """builder.Services.AddFailover().AddElectionGroup("control").AddElection("orders");""";
 
     private static readonly DocsPage Page = new("docs/guides/election-groups.md", edit: Complete);
@@ -33,12 +27,17 @@ public sealed class GroupRecipeTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_worker_runs_for_each_key()
+    public async Task The_import_begins_with_the_term_and_retries_an_error_response()
     {
-        await using var cluster = CreateCluster("AddLeaderService<TenantWorker>");
+        await using var cluster = CreateCluster("class ImportWorker");
         var member = await cluster.StartVoterAsync();
+        var requests = member.Get<FlakyImports>().Requests;
 
-        await Eventually.TrueAsync(() => member.Logged("Serving acme in term 1").Length == 1);
+        await Eventually.TrueAsync(() => requests.Count >= 2);
+
+        Assert.All(requests, body => Assert.Equal("""{"key":"acme","term":1}""", body));
+        await member.Log.WaitForAsync(1453);
+        Assert.Empty(cluster.Errors);
         await WaitForKeysAsync(member);
         await ExistingApplication.AssertUnchangedAsync(member);
     }
@@ -47,7 +46,7 @@ public sealed class GroupRecipeTests
     public async Task The_health_endpoint_is_unchanged_while_the_voters_are_down()
     {
         using ReservedPort b = new(), c = new();
-        await using var cluster = CreateCluster("AddLeaderService<TenantWorker>", builder =>
+        await using var cluster = CreateCluster("class ImportWorker", builder =>
         {
             builder.Configuration["Failover:Members:b"] = $"127.0.0.1:{b.Number}";
             builder.Configuration["Failover:Members:c"] = $"127.0.0.1:{c.Number}";
@@ -66,22 +65,6 @@ public sealed class GroupRecipeTests
         await using var cluster = CreateCluster(example);
 
         await ExistingApplication.AssertUnchangedAsync(await cluster.StartVoterAsync());
-    }
-
-    [Fact]
-    public async Task The_import_begins_with_the_term_and_reports_an_error_response()
-    {
-        using var imports = new FailingImports();
-        await using var cluster = CreateCluster(
-            "class ImportWorker",
-            builder => builder.Services.AddHttpClient("TenantImport").ConfigurePrimaryHttpMessageHandler(() => imports));
-        var member = await cluster.StartVoterAsync();
-
-        await member.Get<IElectionGroups>().JoinAsync("tenant", "acme", Token);
-
-        Assert.Equal("""{"key":"acme","term":1}""", await imports.FirstBody.Task.SoonAsync());
-        await member.Log.WaitForAsync(1202);
-        await ExistingApplication.AssertUnchangedAsync(member);
     }
 
     [Fact]
@@ -142,8 +125,7 @@ public sealed class GroupRecipeTests
             return code + TestStore;
         }
 
-        code = code.Replace("public sealed class Reindexer", $"{OtherElections}public sealed class Reindexer", StringComparison.Ordinal);
-        return code.Contains("class ImportWorker", StringComparison.Ordinal) ? ImportRegistration + code : code;
+        return code.Replace("public sealed class Reindexer", $"{OtherElections}public sealed class Reindexer", StringComparison.Ordinal);
     }
 
     private static Task WaitForKeysAsync(RecipeMember member) =>
@@ -155,19 +137,22 @@ public sealed class GroupRecipeTests
         return new RecipeCluster(ExistingApplication.With(builder =>
         {
             builder.Services.AddScoped(recipe.Method.Module.GetType("ITenantStore")!, recipe.Method.Module.GetType("TestStore")!);
+            builder.Configuration["ImportUrl"] = "http://imports.example";
+            builder.Services.AddSingleton<FlakyImports>().AddHttpClient("ImportWorker").ConfigurePrimaryHttpMessageHandler<FlakyImports>();
             prepare?.Invoke(builder);
             return recipe(builder);
         }));
     }
 
-    private sealed class FailingImports : HttpMessageHandler
+    /// <summary>Fails the first request.</summary>
+    private sealed class FlakyImports : HttpMessageHandler
     {
-        public TaskCompletionSource<string> FirstBody { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public ConcurrentQueue<string> Requests { get; } = [];
 
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            FirstBody.TrySetResult(await request.Content!.ReadAsStringAsync(cancellationToken));
-            return new HttpResponseMessage(HttpStatusCode.InternalServerError);
+            Requests.Enqueue(await request.Content!.ReadAsStringAsync(cancellationToken));
+            return new HttpResponseMessage(Requests.Count == 1 ? HttpStatusCode.InternalServerError : HttpStatusCode.OK);
         }
     }
 }

@@ -1,10 +1,8 @@
 using Failover;
-using Failover.Fencing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Samples.Tests.Docs;
-using FakeElection = Failover.Testing.FakeElection;
 
 namespace Samples.Tests.Guides;
 
@@ -22,10 +20,7 @@ public sealed class LeaderServicesTests
         """;
 
     private static readonly Func<WebApplicationBuilder, WebApplication> Loop =
-        new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("AddLeaderService<InvoiceSender>");
-
-    private readonly ManualTime _time = new();
-    private readonly ProgressCounter _progress = new();
+        new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("AddLeaderLoop<InvoiceSender>");
 
     [Fact]
     public async Task The_loop_works_on_the_leader_and_leaves_the_application_unchanged()
@@ -41,34 +36,28 @@ public sealed class LeaderServicesTests
     }
 
     [Fact]
-    public async Task The_loop_retries_each_outage_for_30_seconds_and_then_throws()
+    public async Task The_loop_retries_a_failed_round_in_the_same_term()
     {
         var rounds = 0;
-        var running = RunLoopAsync(() => ++rounds == 30 ? Task.CompletedTask : throw new IOException());
+        await using var cluster = new RecipeCluster(
+            Loop, services => AddInvoices(services, () => ++rounds == 1 ? throw new IOException() : Task.CompletedTask));
+        var member = await cluster.StartVoterAsync();
 
-        for (var second = 0; second < 60; second++)
-        {
-            await _time.PassAsync(TimeSpan.FromSeconds(1));
-        }
-
-        await Assert.ThrowsAsync<IOException>(running.SoonAsync);
-        Assert.Equal(61, rounds);
-        Assert.Equal(1, _progress.Reports);
+        await Eventually.TrueAsync(() => rounds > 1);
+        Assert.Equal(1, member.Election.Leadership?.Term);
+        Assert.Empty(cluster.Errors);
     }
-
-    [Fact]
-    public Task The_loop_does_not_retry_a_rejected_term() =>
-        Assert.ThrowsAsync<StaleTermException>(RunLoopAsync(() => throw new StaleTermException(1, 2)).SoonAsync);
 
     /// <summary>The production checklist's advice for a broken release.</summary>
     [Fact]
-    public async Task A_standby_notices_a_missing_registration_only_if_it_resolves_the_round()
+    public async Task A_standby_logs_a_missing_registration_but_fails_only_if_it_resolves_the_service()
     {
         await using var cluster = new RecipeCluster(Loop, services => services.Configure<FailoverOptions>(own => own.Candidate = false));
 
         var standby = await cluster.StartVoterAsync();
 
-        Assert.Empty(cluster.Errors);
+        await standby.Log.WaitForAsync(1211);
+        Assert.Contains("IInvoices", Assert.Single(cluster.Errors), StringComparison.Ordinal);
         await using var scope = standby.Application.Services.CreateAsyncScope();
         Assert.Throws<InvalidOperationException>(() => scope.ServiceProvider.GetRequiredService(Loop.Method.Module.GetType("IInvoices")!));
     }
@@ -116,13 +105,4 @@ public sealed class LeaderServicesTests
 
     private static IServiceCollection AddInvoices(IServiceCollection services, Func<Task> round) =>
         services.AddSingleton(round).AddScoped(Loop.Method.Module.GetType("IInvoices")!, Loop.Method.Module.GetType("TestInvoices")!);
-
-    private async Task RunLoopAsync(Func<Task> round)
-    {
-        await using var services = AddInvoices(new ServiceCollection().AddLogging(), round).BuildServiceProvider(validateScopes: true);
-        var loop = (LeaderService)ActivatorUtilities.CreateInstance(services, Loop.Method.Module.GetType("InvoiceSender")!, _time);
-        var election = new FakeElection("invoices");
-        election.Grant();
-        await election.RunAsync(_progress.Wrap(loop));
-    }
 }

@@ -11,8 +11,7 @@ public sealed class PartitionRecipeTests
     public async Task Every_partition_is_processed_and_a_key_has_an_owner()
     {
         var page = new DocsPage("docs/guides/partitions.md");
-        await using var cluster = new RecipeCluster(
-            ExistingApplication.With(page.LoadApplication("AddPartitionedLeaderService<OrderProcessor>")));
+        await using var cluster = new RecipeCluster(ExistingApplication.With(page.LoadApplication("AddPartitionSet")));
         var member = await cluster.StartVoterAsync();
         dynamic router = ActivatorUtilities.CreateInstance(member.Application.Services, page.Load("OrderRouter"));
 

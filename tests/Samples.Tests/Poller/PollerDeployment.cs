@@ -1,37 +1,24 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Samples.Tests.Docs;
 using Samples.Tests.Guides;
 using Samples.Tests.Outbox;
 
 namespace Samples.Tests.Poller;
 
-/// <summary>
-/// The loop, the registration and the settings of <c>docs/guides/leader-services.md</c> in three processes, with PostgreSQL and a webhook.
-/// </summary>
-internal sealed class PollerDeployment(string policy) : IAsyncDisposable
+/// <summary>Runs a guide's recipe and its registration in three processes, with PostgreSQL and a webhook. It owns the workload.</summary>
+internal sealed class PollerDeployment(Workload work, params string[] arguments) : IAsyncDisposable
 {
-    private const string Page = "docs/guides/leader-services.md";
-
-    private const string DelegatingInvoices =
-        """
-        sealed class DelegatingInvoices(Func<Leadership, CancellationToken, Task> round) : IInvoices
-        {
-            public Task SendDueAsync(Leadership leadership, CancellationToken lost) => round(leadership, lost);
-        }
-        """;
-
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(4);
-
-    private static readonly byte[] Guide =
-        new DocsPage(Page, edit: code => code + DelegatingInvoices).CompileApplication("AddLeaderService<InvoiceSender>");
 
     private readonly TempDirectory _folder = new();
     private readonly HttpClient _http = new();
     private readonly HashSet<string> _alertIds = [];
     private AlertReceiver? _alerts;
+    private string[] _workArguments = [];
 
-    public PostgresServer Database { get; } = new();
+    public Workload Work => work;
+
+    public PostgresServer Database => work.Database;
 
     public MailServer Mail { get; } = new();
 
@@ -53,28 +40,27 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
         },
         HangTimeout);
 
-    /// <summary>Returns when all replicas are candidates, and the leader has completed a round.</summary>
+    /// <summary>Returns when all replicas are candidates, and every election has a leader.</summary>
     public async Task StartAsync()
     {
         await Database.CreateAsync();
         await Database.QueryAsync(
             $"""
             {PostgresDatabase.CreateFence};
-            CREATE TABLE invoice (id SERIAL PRIMARY KEY, repeats BOOLEAN NOT NULL, sent_by TEXT);
-            GRANT ALL ON fence, invoice TO shop;
+            CREATE TABLE item (id SERIAL PRIMARY KEY, repeats BOOLEAN NOT NULL DEFAULT false, worker TEXT, done_by TEXT);
+            GRANT ALL ON fence, item TO shop;
             """);
+        _workArguments = await work.StartAsync();
         await Mail.StartAsync();
         _alerts = await AlertReceiver.StartAsync();
 
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, Page), Token);
-        var settings = JsonNode.Parse(page.Split("```json")[1].Split("```")[0])!;
+        var settings = JsonNode.Parse(work.Settings)!;
         settings["Failover"]!["Alerts"]!["Webhook"]!.ReplaceWith(_alerts.Address);
         await File.WriteAllTextAsync(_folder.PathOf("appsettings.json"), settings.ToJsonString(), Token);
-        await File.WriteAllBytesAsync(_folder.PathOf("guide.dll"), Guide, Token);
+        await File.WriteAllBytesAsync(_folder.PathOf("guide.dll"), work.Guide, Token);
 
         await Task.WhenAll(Replicas.Select(StartReplicaAsync));
-        await WaitAsync("no round is completed", () => Task.FromResult(CountLines("Completed a round") > 0));
-        await WaitAsync("a replica is no candidate", async () => (await ReadElectionAsync())["candidates"]!.AsArray().Count == 3);
+        await WaitAsync("an election lacks a leader or a candidate", IsReadyAsync);
     }
 
     public async Task StartReplicaAsync(PollerReplica replica)
@@ -89,7 +75,8 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
             $"--Mail={Mail.Address}",
             "--Logging:LogLevel:Microsoft.AspNetCore=Warning",
             $"--Failover:DataDirectory={_folder.PathOf(replica.Name)}",
-            $"--Failover:Elections:invoices:Promotion:Policy={policy}",
+            .. _workArguments,
+            .. arguments,
             .. Replicas.Select(member => $"--Failover:Members:{member.Name}={member.ClusterAddress}"),
         ]);
         await WaitAsync($"{replica.Name} has not started", () =>
@@ -101,27 +88,31 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
 
     public int CountLines(string text) => Replicas.Sum(replica => replica.TimesOf(text).Length);
 
-    public async Task<JsonNode> ReadElectionAsync() => (await _http.GetFromJsonAsync<JsonNode>($"{Api}/elections/invoices", Token))!;
+    public Task<JsonNode[]> ReadElectionsAsync() =>
+        Task.WhenAll(work.Elections.Select(async name => (await _http.GetFromJsonAsync<JsonNode>($"{Api}/elections/{name}", Token))!));
+
+    public async Task<JsonNode> ReadElectionAsync() => (await ReadElectionsAsync())[0];
 
     public async Task<long> ReadTermAsync() => (long)(await ReadElectionAsync())["term"]!;
 
     public async Task<PollerReplica> ReadLeaderAsync()
     {
-        var name = (string?)(await ReadElectionAsync())["leader"]?["member"];
+        string? name = null;
+        await WaitAsync("there is no leader", async () => (name = (string?)(await ReadElectionAsync())["leader"]?["member"]) is not null);
         return Replicas.Single(replica => replica.Name == name);
     }
 
     /// <summary>Adds invoices, whose ids count from 1. An invoice that repeats is due in every round.</summary>
     public Task AddInvoicesAsync(int count, bool repeats = false) =>
-        Database.QueryAsync($"INSERT INTO invoice (repeats) SELECT {repeats} FROM generate_series(1, {count})");
+        Database.QueryAsync($"INSERT INTO item (repeats) SELECT {repeats} FROM generate_series(1, {count})");
 
-    public Task<long> CountUnsentAsync() => Database.ReadNumberAsync("SELECT count(*) FROM invoice WHERE sent_by IS NULL");
+    public Task<long> CountUnsentAsync() => Database.ReadNumberAsync("SELECT count(*) FROM item WHERE done_by IS NULL");
 
     /// <summary>Waits until every invoice is saved as sent, and returns the replica that sent the last one.</summary>
     public async Task<PollerReplica> WaitUntilSentAsync()
     {
         await WaitAsync("an invoice is not sent", async () => await CountUnsentAsync() == 0);
-        var name = (string?)await Database.QueryAsync("SELECT sent_by FROM invoice ORDER BY id DESC");
+        var name = (string?)await Database.QueryAsync("SELECT done_by FROM item ORDER BY id DESC");
         return Replicas.Single(replica => replica.Name == name);
     }
 
@@ -150,13 +141,26 @@ internal sealed class PollerDeployment(string policy) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var part in (IAsyncDisposable?[])[.. Replicas, _alerts, Mail, Database])
+        foreach (var part in (IAsyncDisposable?[])[.. Replicas, _alerts, Mail, work])
         {
             await (part?.DisposeAsync() ?? ValueTask.CompletedTask);
         }
 
         _http.Dispose();
         _folder.Dispose();
+    }
+
+    private async Task<bool> IsReadyAsync()
+    {
+        try
+        {
+            return (await ReadElectionsAsync()).All(one => one["leader"] is not null && one["candidates"]!.AsArray().Count == 3);
+        }
+        catch (HttpRequestException)
+        {
+            // The election does not exist yet.
+            return false;
+        }
     }
 
     /// <summary>

@@ -12,16 +12,17 @@ public sealed class PollerFaultTests : IAsyncDisposable
     private const string MissedDeadline = "[1215]";
     private const string CompletedRound = "Completed a round";
 
-    private static readonly TimeSpan ProgressTimeout = TimeSpan.FromMinutes(1);
+    /// <summary>The interval and the progress timeout, which counts from the start of the next round.</summary>
+    private static readonly TimeSpan TimeToDeadline = TimeSpan.FromSeconds(61);
 
     private readonly Scenario[] _scenarios =
     [
-        new(HangEverywhereNotifiesOnceAsync, new("automatic")),
-        new(HealthyWorkKeepsItsTermAsync, new("automatic")),
-        new(HangOnTheLeaderMovesTheWorkAsync, new("automatic")),
-        new(RowThatAlwaysThrowsNotifiesOnceAsync, new("automatic")),
-        new(DeadlockEndsTheProcessAsync, new("automatic")),
-        new(FirstMissOpensARequestAsync, new("operator-approved")),
+        new(HangEverywhereNotifiesOnceAsync, new(new InvoiceWorkload())),
+        new(HealthyWorkKeepsItsTermAsync, new(new InvoiceWorkload())),
+        new(HangOnTheLeaderMovesTheWorkAsync, new(new InvoiceWorkload())),
+        new(RowThatAlwaysThrowsNotifiesOnceAsync, new(new InvoiceWorkload())),
+        new(DeadlockEndsTheProcessAsync, new(new InvoiceWorkload())),
+        new(FirstMissOpensARequestAsync, new(new InvoiceWorkload(), "--Failover:Elections:invoices:Promotion:Policy=operator-approved")),
     ];
 
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
@@ -43,6 +44,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
         foreach (var scenario in _scenarios)
         {
             await scenario.Shop.StartAsync();
+            await WaitForRoundsAsync(scenario.Shop, 1);
         }
 
         // Simultaneous failovers would compete for the CPU, and distort the reported times.
@@ -64,13 +66,13 @@ public sealed class PollerFaultTests : IAsyncDisposable
         // The rounds between the outages make them span more than the 30 s for which the loop retries one.
         for (var outage = 0; outage < 2; outage++)
         {
-            var failedRounds = shop.CountLines("The round failed");
+            var failedRounds = shop.CountLines(shop.Work.RetryWarning);
             await shop.Database.StopAsync();
             await Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System, TestContext.Current.CancellationToken);
             await shop.Database.StartAsync();
             await shop.AddInvoicesAsync(1);
             await shop.WaitUntilSentAsync();
-            Assert.True(shop.CountLines("The round failed") > failedRounds, "The leader never noticed the outage.");
+            Assert.True(shop.CountLines(shop.Work.RetryWarning) > failedRounds, "The leader never noticed the outage.");
             await WaitForRoundsAsync(shop, 15);
         }
 
@@ -80,7 +82,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
         await shop.WaitUntilSentAsync();
         Report("Slow backlog: one round", Now - started);
 
-        await shop.Database.QueryAsync("DELETE FROM invoice");
+        await shop.Database.QueryAsync("DELETE FROM item");
         await WaitForRoundsAsync(shop, 70);
 
         Assert.Equal(term, await shop.ReadTermAsync());
@@ -99,7 +101,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
         Assert.False(leader.Process.HasExited);
         Assert.Single(leader.TimesOf(MissedDeadline));
         Assert.Equal(term + 1, await shop.ReadTermAsync());
-        var deadline = leader.TimesOf(CompletedRound)[^1] + ProgressTimeout;
+        var deadline = leader.TimesOf(CompletedRound)[^1] + TimeToDeadline;
         Report("Hang on the leader: from the deadline to the standby's saved invoice", successor.TimesOf("Saved invoice")[0] - deadline);
     }
 
@@ -113,7 +115,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
         var failing = await shop.ExpectAlertAsync("service-failing");
 
         Report("Hang everywhere: from the fault to service-failing", Now - started);
-        Assert.Contains($"in term {term + 2}: leader service reported no progress for", failing.Text, StringComparison.Ordinal);
+        Assert.Contains($"in term {term + 2}: leader service InvoiceSender reported no progress", failing.Text, StringComparison.Ordinal);
         Report("Hang everywhere: from the repair to service-resolved", await RepairAsync(shop, failing));
         Assert.Equal(3, shop.CountLines(MissedDeadline));
     }
@@ -168,7 +170,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
 
         await shop.ExpectAlertAsync("request-opened");
 
-        Report("Approval: from the deadline to request-opened", Now - leader.TimesOf(CompletedRound)[^1] - ProgressTimeout);
+        Report("Approval: from the deadline to request-opened", Now - leader.TimesOf(CompletedRound)[^1] - TimeToDeadline);
         var request = (await shop.ReadElectionAsync())["request"]!;
         Assert.Equal("ServiceFailed", (string?)request["evidence"]!["cause"], ignoreCase: true);
         Assert.Equal(term, await shop.ReadTermAsync());
@@ -213,7 +215,7 @@ public sealed class PollerFaultTests : IAsyncDisposable
         return Now - repaired;
     }
 
-    /// <summary>Each round is followed by a delay of a second, so 70 rounds outlast the progress timeout.</summary>
+    /// <summary>A round starts every second, so 70 rounds outlast the progress timeout.</summary>
     private static Task WaitForRoundsAsync(PollerDeployment shop, int rounds)
     {
         var expected = shop.CountLines(CompletedRound) + rounds;
