@@ -105,5 +105,5 @@ internal sealed class LogRecorder : FakeLogger, ILoggerProvider
         }
     }
 
-    private static string TextOf(FakeLogRecord record) => record.Exception is { } error ? $"{record.Message} {error}" : record.Message;
+    public static string TextOf(FakeLogRecord record) => record.Exception is { } error ? $"{record.Message} {error}" : record.Message;
 }

@@ -9,7 +9,6 @@ using Failover.Raft;
 using Failover.Serialization;
 using Failover.Storage;
 using Failover.Transport;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Membership;
 
@@ -164,7 +163,7 @@ public sealed class ReconfigurableLogTests : IDisposable
         {
             CreateVoterLog = (consensus, machine) => new RaftLog(
                 consensus, _fence = machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(),
-                NullLogger<RaftLog>.Instance, TimeProvider.System),
+                RaftLogReportAttribute.CreateLogger(consensus.Self), TimeProvider.System),
             CreateNonVoterLog = (_, _) => throw new InvalidOperationException("It votes."),
             CatchUp = null!,
             Recovery = null!,

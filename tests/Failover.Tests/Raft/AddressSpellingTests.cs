@@ -103,7 +103,7 @@ public sealed class AddressSpellingTests
                 _port,
                 _port.ProbeAsync,
                 epochs,
-                NullLogger<RaftLog>.Instance,
+                RaftLogReportAttribute.CreateLogger(name),
                 TimeProvider.System);
         }
 

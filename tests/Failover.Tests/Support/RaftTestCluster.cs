@@ -13,6 +13,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     private readonly string _root;
     private readonly Dictionary<string, EndPoint> _addresses;
     private readonly ConcurrentDictionary<string, RaftTestMember> _running = new();
+    private volatile RaftTestMember? _unclosed;
 
     public RaftTestCluster(int size)
         : this(Directory.CreateTempSubdirectory("failover-consensus-").FullName, size)
@@ -87,6 +88,10 @@ internal sealed class RaftTestCluster : IAsyncDisposable
         if (_running.TryRemove(name, out var member))
         {
             await member.DisposeAsync();
+            if (!member.Log.HasClosed)
+            {
+                _unclosed = member;
+            }
         }
     }
 
@@ -113,12 +118,22 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     };
 
     /// <summary>Waits until one of the running members leads.</summary>
-    public async Task<RaftTestMember> CoordinatorAsync()
+    public async Task<RaftTestMember> CoordinatorAsync() => (await LeadershipAsync()).Coordinator;
+
+    /// <summary>Waits until a running member leads in a later Raft term. That leadership may end at any moment.</summary>
+    public async Task<(RaftTestMember Coordinator, long RaftTerm)> LeadershipAsync(long afterRaftTerm = 0)
     {
-        // Polled, because a member that starts meanwhile may be the one that wins.
-        RaftTestMember? coordinator = null;
-        await Eventually.TrueAsync(() => (coordinator = Running.FirstOrDefault(member => member.Observer.LeadsIn is not null)) is not null);
-        return coordinator!;
+        // Polled, because a member that starts meanwhile may be the one that wins. A deposed one may not have noticed yet.
+        (RaftTestMember Coordinator, long RaftTerm) latest = default;
+        await Eventually.TrueAsync(
+            () =>
+            {
+                latest = Running.Select(member => (member, RaftTerm: member.Observer.LeadsIn ?? 0))
+                    .OrderBy(held => held.RaftTerm).LastOrDefault();
+                return latest.RaftTerm > afterRaftTerm;
+            },
+            () => $"No member leads after Raft term {afterRaftTerm}.");
+        return latest;
     }
 
     /// <summary>Proposes a new entry to the current leader until it is committed exactly once.</summary>
@@ -126,8 +141,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     {
         while (true)
         {
-            var coordinator = await CoordinatorAsync();
-            var raftTerm = coordinator.Observer.LeadsIn;
+            var (coordinator, raftTerm) = await LeadershipAsync();
             try
             {
                 // A leader has applied all earlier commits, so its state shows whether a previous attempt succeeded.
@@ -141,7 +155,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
             catch (NotCoordinatorException)
             {
                 await coordinator.Observer.Changed.UntilAsync(
-                    () => coordinator.Observer.LeadsIn is null || coordinator.Observer.LeadsIn != raftTerm, $"{coordinator.Name} leads no longer");
+                    () => coordinator.Observer.LeadsIn != raftTerm, $"{coordinator.Name} leads no longer");
             }
         }
     }
@@ -149,6 +163,16 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await StopAllAsync();
-        Directory.Delete(_root, recursive: true);
+
+        // Deleting the files of an open log could throw, which would replace the test's own failure.
+        if (_unclosed is not { } member)
+        {
+            Directory.Delete(_root, recursive: true);
+        }
+        else if (TestContext.Current.TestState is not null)
+        {
+            // The test's class owns this cluster, so RaftLogReportAttribute has already run.
+            Assert.Fail($"The log of {member.Name} did not close:\n{string.Join('\n', member.Logger.Entries)}");
+        }
     }
 }

@@ -13,6 +13,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
         Settings = settings;
         Machine = machine ?? new ListMachine();
         Port = cluster.Network.Join(settings.Self);
+        Logger = RaftLogReportAttribute.CreateLogger(settings.Self);
         Log = new RaftLog(
             settings,
             Machine,
@@ -38,7 +39,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
 
     public RecordingObserver Observer { get; } = new();
 
-    public LogRecorder Logger { get; } = new();
+    public LogRecorder Logger { get; }
 
     public RaftLog Log { get; }
 

@@ -2,7 +2,6 @@ using Failover.Configuration;
 using Failover.Elections;
 using Failover.Membership;
 using Failover.Raft;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests;
 
@@ -23,7 +22,7 @@ internal sealed class StateMember
             network.Join(Name),
             (_, _) => Task.CompletedTask,
             TestEpochs.Create(),
-            NullLogger<RaftLog>.Instance,
+            RaftLogReportAttribute.CreateLogger(Name),
             TimeProvider.System);
     }
 

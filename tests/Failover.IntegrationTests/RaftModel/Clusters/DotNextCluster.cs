@@ -4,7 +4,6 @@ using System.Text;
 using Failover.Configuration;
 using Failover.Raft;
 using Failover.Storage;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
@@ -19,6 +18,7 @@ internal sealed class DotNextCluster : IRaftCluster
     private readonly List<MemberView> _processes = [];
     private readonly Dictionary<string, MemberView> _views = [];
     private readonly ConcurrentDictionary<string, RaftLog> _logs = new();
+    private readonly List<RaftLog> _startedLogs = [];
     private readonly Dictionary<string, MemberNetwork.Port> _ports = [];
 
     // Many members share this process, and their flushes block threads.
@@ -54,9 +54,10 @@ internal sealed class DotNextCluster : IRaftCluster
             port,
             (_, _) => Task.CompletedTask,
             TestEpochs.Create(),
-            NullLogger<RaftLog>.Instance,
+            RaftLogReportAttribute.CreateLogger(member),
             TimeProvider.System);
         _logs[member] = log;
+        _startedLogs.Add(log);
         await log.StartAsync(Token);
     }
 
@@ -139,7 +140,12 @@ internal sealed class DotNextCluster : IRaftCluster
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_logs.Values.Select(log => log.DisposeAsync().AsTask()));
-        _root.Dispose();
+
+        // Deleting the files of an open log could throw, which would replace the test's own failure.
+        if (_startedLogs.TrueForAll(log => log.HasClosed))
+        {
+            _root.Dispose();
+        }
     }
 
     private PendingResult Track(Func<Task<bool>> operation)
