@@ -12,21 +12,23 @@ public sealed class ElectionHoleTests
     public async Task Of_two_members_the_better_log_wins_although_the_other_has_the_higher_Raft_term()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
-        var coordinator = await cluster.CoordinatorAsync();
-        var (better, worse) = (coordinator.Name, cluster.Names.First(name => name != coordinator.Name));
+        var (better, worse) = ("m1", "m2");
         await cluster.ProposeAsync("a");
         await cluster.StopAsync(worse);
         await cluster.ProposeAsync("b");
+        await cluster.Member(better).Machine.UntilAsync("a", "b");
         await cluster.StopAllAsync();
         var raftTerm = await RaiseRaftTermAsync(cluster.SettingsOf(worse));
 
         // The third member stays down. Neither of the two grants the other its pre-vote.
         await Task.WhenAll(cluster.StartAsync(worse), cluster.StartAsync(better));
-        var elected = await cluster.CoordinatorAsync();
+        var follower = cluster.Member(worse);
+        await follower.Machine.UntilAsync("a", "b");
+        await follower.Observer.Changed.UntilAsync(() => follower.Observer.Coordinator is not null, "knows the coordinator");
 
-        Assert.Equal(better, elected.Name);
-        Assert.True(elected.Observer.LeadsIn > raftTerm);
-        await cluster.Member(worse).Machine.UntilAsync("a", "b");
+        // Once both logs are equal, either member can win a later election.
+        Assert.Equal($"coordinator {better}", follower.Observer.Events[0]);
+        Assert.True(cluster.Member(better).Log.RaftTerm > raftTerm);
     }
 
     /// <summary>

@@ -10,9 +10,8 @@ public sealed class FailoverTests
     public async Task When_the_coordinator_stops_another_takes_over_and_nothing_is_lost()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
-        var first = await cluster.CoordinatorAsync();
         await cluster.ProposeAsync("before");
-        var raftTerm = first.Observer.LeadsIn;
+        var (first, raftTerm) = await cluster.LeadershipAsync();
 
         await cluster.StopAsync(first.Name);
         var second = await cluster.CoordinatorAsync();
@@ -28,7 +27,7 @@ public sealed class FailoverTests
     [Fact]
     public async Task All_members_learn_the_coordinator_and_events_arrive_in_order()
     {
-        await using var cluster = await RaftTestCluster.StartAsync(3);
+        await using var cluster = await ManualCluster.StartAsync(3);
         var coordinator = await cluster.CoordinatorAsync();
         foreach (var member in cluster.Running)
         {
@@ -38,7 +37,6 @@ public sealed class FailoverTests
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         await coordinator.Log.ResignAsync(Token);
         await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.Events.Contains($"ceased {raftTerm}"), "ceased");
-        await cluster.CoordinatorAsync();
 
         var events = coordinator.Observer.Events;
         Assert.True(Array.IndexOf(events, $"became {raftTerm}") < Array.IndexOf(events, $"ceased {raftTerm}"));
@@ -151,15 +149,13 @@ public sealed class FailoverTests
         await using var cluster = await RaftTestCluster.StartAsync(3);
         for (var round = 0; round < 3; round++)
         {
-            var before = await cluster.CoordinatorAsync();
-            await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => before.ProposeAsync($"r{round}")));
-            var expected = 20 * (round + 1);
+            await Task.WhenAll(Enumerable.Range(0, 20).Select(number => cluster.ProposeAsync($"{round}.{number}")));
+            var (before, raftTerm) = await cluster.LeadershipAsync();
             await before.Log.ResignAsync(Token);
-            await before.Observer.Changed.UntilAsync(() => before.Observer.LeadsIn is null, "ceased");
 
-            var after = await cluster.CoordinatorAsync();
+            var (after, _) = await cluster.LeadershipAsync(afterRaftTerm: raftTerm);
 
-            Assert.Equal(expected, after.Machine.Entries.Length);
+            Assert.Equal(20 * (round + 1), after.Machine.Entries.Length);
         }
     }
 
@@ -167,8 +163,7 @@ public sealed class FailoverTests
     public async Task Without_a_quorum_nothing_is_confirmed_and_the_leadership_ends()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
-        var coordinator = await cluster.CoordinatorAsync();
-        var raftTerm = coordinator.Observer.LeadsIn!.Value;
+        var (coordinator, raftTerm) = await cluster.LeadershipAsync();
 
         foreach (var other in cluster.Names.Where(name => name != coordinator.Name).ToArray())
         {
@@ -184,8 +179,8 @@ public sealed class FailoverTests
     public async Task A_proposal_ends_when_the_quorum_is_lost()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
+        await cluster.ProposeAsync("a");
         var coordinator = await cluster.CoordinatorAsync();
-        await coordinator.ProposeAsync("a");
         foreach (var other in cluster.Names.Where(name => name != coordinator.Name).ToArray())
         {
             cluster.Network.Silence(other);

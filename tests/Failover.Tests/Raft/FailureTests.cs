@@ -111,8 +111,8 @@ public sealed class FailureTests
         await cluster.ProposeAsync("a");
         await poisoned.Machine.UntilAsync("a");
 
-        // If the coordinator itself fails, the outcome of its proposal is unknown.
-        var proposal = (await cluster.CoordinatorAsync()).ProposeAsync("poison");
+        // If the coordinator itself fails, its proposal may end only when it stops.
+        var proposal = cluster.ProposeAsync("poison");
         await poisoned.Observer.Changed.UntilAsync(() => poisoned.Observer.Failure is not null, "failed");
         foreach (var member in cluster.Running.Where(candidate => candidate != poisoned))
         {
@@ -122,6 +122,6 @@ public sealed class FailureTests
         Assert.Equal("poison", poisoned.Observer.Failure!.Message);
         Assert.Equal(["a"], poisoned.Machine.Entries);
         await cluster.StopAsync("m1");
-        await proposal.ContinueWith(_ => { }, TestContext.Current.CancellationToken, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        await proposal;
     }
 }

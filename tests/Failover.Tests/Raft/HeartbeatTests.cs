@@ -94,7 +94,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task Rule2_a_member_that_has_not_applied_entries_committed_elsewhere_confirms_nothing()
     {
-        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
+        await using var cluster = ManualCluster.Create(3);
         using var resume = new ManualResetEventSlim();
         string? slow = null;
         await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, new ListMachine
@@ -107,20 +107,21 @@ public sealed class HeartbeatTests
                 }
             },
         })));
+        cluster.Member("m1").Log.Node.Campaign();
         var (coordinator, others) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         Volatile.Write(ref slow, coordinator.Name);
         var proposal = coordinator.ProposeAsync("b");
         await Task.WhenAll(others.Select(other => other.Machine.UntilAsync("a", "b")));
 
-        var (beats, enough) = (0, new Signal());
         var confirmation = coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token);
-        cluster.Network.Sending = (from, _, _) =>
+        for (var round = 0; round < 8; round++)
         {
-            beats += from == coordinator.Name ? 1 : 0;
-            enough.Raise();
-        };
-        await enough.UntilAsync(() => beats >= 16, "heartbeats");
+            var acknowledged = coordinator.Log.Storage.Progress!.ConfirmAsync();
+            coordinator.Log.Node.SendHeartbeats();
+            await acknowledged.SoonAsync();
+        }
+
         var isEarly = confirmation.IsCompleted;
         resume.Set();
 

@@ -16,19 +16,17 @@ public sealed class RestartTests
 
         await cluster.StopAllAsync();
         await cluster.StartAllAsync();
-        var coordinator = await cluster.CoordinatorAsync();
+        var leadership = await cluster.LeadershipAsync();
         await cluster.ProposeAsync("c");
 
-        Assert.True(coordinator.Observer.LeadsIn > raftTerm);
+        Assert.True(leadership.RaftTerm > raftTerm);
         await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a", "b", "c")));
     }
 
     [Fact]
     public async Task The_hard_state_is_persisted()
     {
-        await using var cluster = await RaftTestCluster.StartAsync(3);
-        await cluster.ProposeAsync("a");
-        await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a")));
+        await using var cluster = await ManualCluster.StartAsync(3);
         RaftTestMember[] members = [.. cluster.Running];
         foreach (var member in members)
         {
