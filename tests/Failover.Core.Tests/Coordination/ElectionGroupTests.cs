@@ -257,21 +257,23 @@ public sealed class ElectionGroupTests
         Assert.Equal([exclusive.Length, shared.Length], _cluster.Shares("tenant"));
     }
 
-    [Fact]
-    public void Healthy_leaderships_that_a_round_does_not_examine_count_as_load_after_another_key_has_failed()
+    [Theory]
+    [InlineData(0, 10)]
+    [InlineData((Balancer.MaxExamined / 2) + 2, 3)]
+    public void Healthy_leaderships_that_a_round_does_not_examine_count_as_load_after_another_key_has_failed(int ledByB, int moves)
     {
         string[] exclusive = [.. Enumerable.Range(0, Balancer.MaxExamined).Select(key => $"tenant~a{key}")];
         string[] shared = [.. Enumerable.Range(0, 10).Select(key => $"tenant~z{key}")];
         Start("c");
         _cluster.Run(1);
         Join("c", Acme);
-        Join("a", [Acme, .. exclusive, .. shared]);
+        Join("a", [Acme, .. exclusive[ledByB..], .. shared]);
         _cluster["c"].Resign(Acme, State.Elections[Acme].Term, VacancyCause.ServiceFailed, "failed", 30_000);
-        Join("b", shared);
+        Join("b", [.. exclusive[..ledByB], .. shared]);
 
         _cluster.Run(7);
 
-        Assert.Equal(shared.Length, _cluster.CountLed("b", "tenant"));
+        Assert.Equal(ledByB + moves, _cluster.CountLed("b", "tenant"));
     }
 
     private static Registration Automatic(string election) => new(election, 0, PromotionPolicy.Automatic) { BalanceDelayMs = 5_000 };
