@@ -23,5 +23,8 @@ internal interface ICandidateTracker
     /// <summary>How many open promotion requests propose the member.</summary>
     int ProposalsOf(string member);
 
+    /// <summary>How many open promotion requests propose the member for a partition of the set.</summary>
+    int ProposalsOf(string set, string member);
+
     string Coordinator { get; }
 }

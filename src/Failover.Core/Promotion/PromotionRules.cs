@@ -119,5 +119,5 @@ internal static class PromotionRules
     private static RankedCandidate FindLeastProposed(RankedCandidate[] open, RankedCandidate best) => open
         .Where(candidate => (candidate.Priority, candidate.Position, candidate.IsStarved) == (best.Priority, best.Position, best.IsStarved))
         .Where(candidate => candidate.LastFailedTerm == best.LastFailedTerm && candidate.WasUnhealthyLeader == best.WasUnhealthyLeader)
-        .MinBy(candidate => candidate.ExpectedLoad)!;
+        .MinBy(candidate => (candidate.ExpectedLoadInSet, candidate.ExpectedLoad))!;
 }

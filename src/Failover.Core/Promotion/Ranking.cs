@@ -23,14 +23,17 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
             }
 
             var session = state.SessionOf(candidate.Member)!.Id;
+            var ownProposal = election.Request?.Candidate?.Member == candidate.Member ? 1 : 0;
             eligible.Add(new RankedCandidate(
                 session,
                 candidate.Priority,
                 tracker.PositionOf(election.Name, candidate.Member),
                 tracker.LeadershipsOf(candidate.Member))
             {
-                ExpectedLoad = (set is null ? tracker.LeadershipsOf(candidate.Member) : tracker.PartitionsOf(set, candidate.Member))
-                    + tracker.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
+                ExpectedLoad = tracker.LeadershipsOf(candidate.Member) + tracker.ProposalsOf(candidate.Member) - ownProposal,
+                ExpectedLoadInSet = set is null
+                    ? 0
+                    : tracker.PartitionsOf(set, candidate.Member) + tracker.ProposalsOf(set, candidate.Member) - ownProposal,
                 IsStarved = !ignoresStarvation && tracker.IsStarved(session),
                 LastFailedTerm = FailureHistory.LastFailedTermOf(election, candidate.Member),
                 WasUnhealthyLeader = election is { IsVacant: true, Cause: VacancyCause.Unhealthy } && election.Last?.Leader == session,

@@ -24,4 +24,6 @@ internal sealed class FakeCandidateTracker : ICandidateTracker
     public int LeadershipsOf(string member) => Leaderships.GetValueOrDefault(member);
 
     public int ProposalsOf(string member) => 0;
+
+    public int ProposalsOf(string set, string member) => 0;
 }

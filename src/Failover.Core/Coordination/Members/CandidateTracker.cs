@@ -20,6 +20,9 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>How many requests propose each member, including planned ones.</summary>
     private readonly Dictionary<string, int> _proposals = [];
 
+    /// <summary>The same by partition set, counted like <see cref="_partitions"/>.</summary>
+    private readonly Dictionary<string, Dictionary<string, int>> _proposedPartitions = [];
+
     /// <summary>When each member's latest acknowledgement becomes too old for rule 8. It outlasts the member's channel.</summary>
     private readonly Dictionary<string, TimeSpan> _lateAt = [];
 
@@ -60,6 +63,8 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     public int PartitionsOf(string set, string member) => CountPartitions(set).GetValueOrDefault(member);
 
     public int ProposalsOf(string member) => _proposals.GetValueOrDefault(member);
+
+    public int ProposalsOf(string set, string member) => CountProposals(set).GetValueOrDefault(member);
 
     public void ReportPosition(string election, Link link, long position)
     {
@@ -110,6 +115,7 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     {
         _counted = state;
         _partitions.Clear();
+        _proposedPartitions.Clear();
         _leaderships.Clear();
         foreach (var (member, count) in leaderships)
         {
@@ -137,16 +143,16 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     }
 
     /// <summary>Counts a planned request, or a planned change of its candidate.</summary>
-    public void MoveProposal(SessionId? from, SessionId? to)
+    public void MoveProposal(SessionId? from, SessionId? to, PartitionInfo? partition)
     {
         if (from is { Member: var former })
         {
-            _proposals[former] = ProposalsOf(former) - 1;
+            AddProposals(former, partition, -1);
         }
 
         if (to is { Member: var next })
         {
-            _proposals[next] = ProposalsOf(next) + 1;
+            AddProposals(next, partition, 1);
         }
     }
 
@@ -170,13 +176,28 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>Whether the member has opened a later session. The earlier one's channel can still deliver messages.</summary>
     private bool IsReplaced(Link link) => link.Id.Incarnation < context.State.LastIncarnationOf(link.Id.Member);
 
-    private Dictionary<string, int> CountPartitions(string set)
+    private void AddProposals(string member, PartitionInfo? partition, int count)
     {
-        if (!_partitions.TryGetValue(set, out var counts))
+        _proposals[member] = ProposalsOf(member) + count;
+        if (partition is not null)
+        {
+            CountProposals(partition.Set)[member] = ProposalsOf(partition.Set, member) + count;
+        }
+    }
+
+    private Dictionary<string, int> CountPartitions(string set) => CountByMember(_partitions, set, election => election.Leader);
+
+    private Dictionary<string, int> CountProposals(string set) =>
+        CountByMember(_proposedPartitions, set, election => election.Request?.Candidate);
+
+    private Dictionary<string, int> CountByMember(
+        Dictionary<string, Dictionary<string, int>> cache, string set, Func<ElectionState, SessionId?> sessionOf)
+    {
+        if (!cache.TryGetValue(set, out var counts))
         {
             var partitions = _counted.PartitionSets.GetValueOrDefault(set)?.Partitions ?? [];
-            var leaders = partitions.Select(partition => _counted.Elections[partition.Election].Leader?.Member).OfType<string>();
-            _partitions[set] = counts = leaders.CountBy(member => member).ToDictionary();
+            var members = partitions.Select(partition => sessionOf(_counted.Elections[partition.Election])?.Member).OfType<string>();
+            cache[set] = counts = members.CountBy(member => member).ToDictionary();
         }
 
         return counts;

@@ -58,7 +58,7 @@ internal sealed class RequestRevisions(TermContext context, Timers timers, Candi
         {
             found = VoidedApprovals.AddTo(found, request, VoidedApprovals.Describe(cause, request, basis));
             plan.Add(new Command.ReviseRequest(election.Name, request.Number, request.Revision, candidate, why, found));
-            candidates.MoveProposal(request.Candidate, candidate);
+            candidates.MoveProposal(request.Candidate, candidate, plan.State.FindPartition(election.Name));
         }
     }
 

@@ -236,7 +236,7 @@ internal sealed class VacancyFilling(
         {
             var found = evidence.Collect(plan.State, election, ranking);
             plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, proposal.Session, proposal.Why, found));
-            candidates.MoveProposal(null, proposal.Session);
+            candidates.MoveProposal(null, proposal.Session, plan.State.FindPartition(election.Name));
         }
     }
 
@@ -292,6 +292,6 @@ internal sealed class VacancyFilling(
         var found = VoidedApprovals.AddTo(evidence.Collect(plan.State, election, ranking), request, Reason);
         plan.Add(new Command.CloseRequest(election.Name, request.Number, Reason));
         plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, candidate, why, found));
-        candidates.MoveProposal(request.Candidate, candidate);
+        candidates.MoveProposal(request.Candidate, candidate, plan.State.FindPartition(election.Name));
     }
 }
