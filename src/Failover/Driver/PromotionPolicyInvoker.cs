@@ -31,8 +31,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         {
             return await call.WaitAsync(timeout, timeProvider).ConfigureAwait(false);
         }
-        catch (Exception error)
-            when (error is TimeoutException || (error is OperationCanceledException && timedOut.IsCancellationRequested))
+        catch (Exception error) when (IsDeadline(error, call, timedOut))
         {
             // The token's timer is due at the same moment, and could be disposed before it fires.
             ending.Cancel();
@@ -50,6 +49,14 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
             return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {ErrorText.Mask(error.Message)}"));
         }
     }
+
+    /// <summary>A policy can throw the same exceptions for its own timeouts, for example that of a database connection.</summary>
+    private static bool IsDeadline(Exception error, Task call, CancellationToken timedOut) => error switch
+    {
+        TimeoutException => call.Exception?.InnerException != error,
+        OperationCanceledException => timedOut.IsCancellationRequested,
+        _ => false,
+    };
 
     private async Task<PromotionVerdict> InvokeAsync(string name, PromotionContext context, CancellationToken cancellationToken)
     {

@@ -53,6 +53,19 @@ public sealed class PromotionPolicyInvokerTests
             await invoker.DecideAsync(policy, new PromotionContext(election, 0, FirstElection, [])));
     }
 
+    [Theory]
+    [InlineData("timeout")]
+    [InlineData("cancellation")]
+    public async Task A_timeout_inside_the_policy_is_reported_as_its_exception(string election)
+    {
+        await using var services = new ServiceCollection().AddKeyedSingleton<IPromotionPolicy, FailingPolicy>("lag").BuildServiceProvider();
+        var invoker = new PromotionPolicyInvoker(services, TimeSpan.FromSeconds(5), new ManualTime(), NullLogger.Instance);
+
+        var verdict = await invoker.DecideAsync("lag", new PromotionContext(election, 0, FirstElection, []));
+
+        Assert.Equal(PromotionVerdict.RequireApproval("the policy 'lag' failed: no connection"), verdict);
+    }
+
     [Fact]
     public async Task A_policy_that_blocks_occupies_one_thread_per_vacancy_and_none_of_the_pool()
     {
@@ -136,6 +149,12 @@ public sealed class PromotionPolicyInvokerTests
     private sealed class FailingPolicy : IPromotionPolicy
     {
         public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
-            throw (context.Election == "another-exception" ? new EndOfStreamException("no connection") : new IOException("no connection"));
+            throw context.Election switch
+            {
+                "another-exception" => new EndOfStreamException("no connection"),
+                "timeout" => new TimeoutException("no connection"),
+                "cancellation" => new TaskCanceledException("no connection"),
+                _ => new IOException("no connection"),
+            };
     }
 }
