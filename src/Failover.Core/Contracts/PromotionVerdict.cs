@@ -15,9 +15,10 @@ public sealed record PromotionVerdict
     public string? Reason { get; }
 
     /// <summary>
-    /// Promotes a candidate immediately. If that candidate is not eligible, the promotion waits for operator approval instead.
+    /// Promotes a candidate immediately. If it is not eligible, or an operator has rejected it, a request opens for another.
     /// </summary>
-    /// <param name="member">The member to promote, or null for the best candidate.</param>
+    /// <remarks>Under <see cref="RequestTimeoutAction.Promote"/>, choosing a rejected candidate counts as <see cref="Wait"/>.</remarks>
+    /// <param name="member">The member to promote, or null for the best candidate at the start of the call.</param>
     public static PromotionVerdict Promote(string? member = null) => new(PromotionVerdictKind.Promote, member, null);
 
     /// <summary>Opens a promotion request for operators to approve.</summary>

@@ -71,6 +71,13 @@ internal static class PromotionRules
             $"every eligible candidate was rejected or timed out ({string.Join("; ", reasons)}); an operator may promote one");
     }
 
+    /// <summary>
+    /// Whether an operator has rejected the session during this vacancy. Only the recorded text, which is part of the data format,
+    /// distinguishes a rejection from a request that timed out.
+    /// </summary>
+    public static bool IsRejected(ElectionState election, SessionId session) =>
+        election.PassedOver.Any(passed => passed.Session == session && passed.Reason.StartsWith("rejected by ", StringComparison.Ordinal));
+
     /// <summary>The last leader's member if its service failed, it resigned, or an operator removed it. Otherwise null.</summary>
     public static string? FindDemoted(VacancyCause cause, SessionId? lastLeader) =>
         cause is VacancyCause.ServiceFailed or VacancyCause.Resigned or VacancyCause.Operator ? lastLeader?.Member : null;

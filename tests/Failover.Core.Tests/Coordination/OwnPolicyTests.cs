@@ -1,3 +1,4 @@
+using static Failover.Core.Tests.Support.PolicyScenes;
 using static Failover.Core.Tests.Support.RequestScenes;
 using static Failover.Core.Tests.Support.StateBuilder;
 
@@ -101,6 +102,56 @@ public sealed class OwnPolicyTests
         Assert.True(coordinator.Log.Election.IsVacant);
     }
 
+    [Fact]
+    public void A_running_call_outlasts_positions_that_overtake_each_other()
+    {
+        var coordinator = Crashed(Own);
+        var call = Assert.Single(TakeCalls(coordinator));
+        for (var step = 1; step <= 4; step++)
+        {
+            coordinator.Receive(step % 2 == 0 ? "b" : "c", new SessionMessage.Position("e", step));
+            Assert.Empty(TakeCalls(coordinator.Until(step * 250)));
+        }
+
+        Decide(coordinator, call, PromotionVerdict.Promote());
+
+        Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("b")]
+    public void The_policy_is_called_again_if_its_choice_is_behind_when_it_returns(string? choice)
+    {
+        var coordinator = Crashed(Own);
+        coordinator.Receive("c", new SessionMessage.Position("e", 1));
+
+        Decide(coordinator.Until(250), PromotionVerdict.Promote(choice));
+        Assert.True(coordinator.Log.Election.IsVacant);
+
+        Decide(coordinator, PromotionVerdict.Promote());
+        Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
+    }
+
+    [Fact]
+    public void The_policy_is_called_again_if_the_best_candidate_became_starved_during_the_call()
+    {
+        var coordinator = Crashed(Own);
+        coordinator.ThreadPools["b"] = new ThreadPoolReport(DelayMs: 1_250, AgeMs: 2_250);
+
+        Decide(coordinator.Until(3_000), PromotionVerdict.Promote());
+        Assert.True(coordinator.Log.Election.IsVacant);
+
+        Decide(coordinator, PromotionVerdict.Promote());
+        Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
+    }
+
+    [Theory]
+    [InlineData(1, "Its policy is own.")]
+    [InlineData(2, "Its policy is own, with 2 approvals.")]
+    public void An_explanation_counts_the_approvals_only_if_several_are_required(int approvals, string detail) =>
+        Assert.Contains(detail, Explain(Crashed(Own with { Approvals = approvals })).Details);
+
     /// <summary>A voter that runs without the application.</summary>
     [Fact]
     public void A_coordinator_without_the_policy_delegates_to_the_best_candidate()
@@ -156,12 +207,6 @@ public sealed class OwnPolicyTests
         coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic)]) { IsLast = true });
         coordinator.Renew(member, urgent: true);
         coordinator.Renew(member);
-        coordinator.CommitAll();
-    }
-
-    private static void Decide(CoordinatorHarness coordinator, CoordinatorOutput.EvaluatePolicy consult, PromotionVerdict verdict)
-    {
-        coordinator.Coordinator.PolicyEvaluated(consult.Id, verdict, coordinator.Now);
         coordinator.CommitAll();
     }
 }

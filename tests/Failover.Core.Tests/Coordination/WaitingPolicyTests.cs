@@ -1,3 +1,4 @@
+using static Failover.Core.Tests.Support.PolicyScenes;
 using static Failover.Core.Tests.Support.RequestScenes;
 using static Failover.Core.Tests.Support.StateBuilder;
 
@@ -194,9 +195,10 @@ public sealed class WaitingPolicyTests
         var coordinator = WithVacancies(250);
         var calls = TakeCalls(coordinator);
 
-        Decide(coordinator, calls[0], PromotionVerdict.Promote());
+        calls.ForEach(call => Decide(coordinator, call, PromotionVerdict.Promote("b")));
         calls.AddRange(TakeCalls(coordinator.Until(1_000)));
 
+        Assert.True(calls.Count > 250);
         Assert.Equal(250, calls.Take(250).DistinctBy(call => call.Context.Election).Count());
     }
 
@@ -257,22 +259,5 @@ public sealed class WaitingPolicyTests
         }
 
         return coordinator;
-    }
-
-    private static List<CoordinatorOutput.EvaluatePolicy> TakeCalls(CoordinatorHarness coordinator)
-    {
-        List<CoordinatorOutput.EvaluatePolicy> calls = [];
-        while (coordinator.Take<CoordinatorOutput.EvaluatePolicy>() is { } call)
-        {
-            calls.Add(call);
-        }
-
-        return calls;
-    }
-
-    private static void Decide(CoordinatorHarness coordinator, CoordinatorOutput.EvaluatePolicy call, PromotionVerdict verdict)
-    {
-        coordinator.Coordinator.PolicyEvaluated(call.Id, verdict, coordinator.Now);
-        coordinator.CommitAll();
     }
 }

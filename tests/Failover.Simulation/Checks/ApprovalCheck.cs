@@ -27,11 +27,13 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     /// <summary>The total number of requests.</summary>
     public long Requests { get; private set; }
 
-    public override void PolicyEvaluated(string election, long term, PromotionVerdict verdict)
+    public override void PolicyEvaluated(PromotionContext context, PromotionVerdict verdict)
     {
         if (verdict.Kind == PromotionVerdictKind.Promote)
         {
-            _verdicts.Add((election, term, verdict.Member));
+            // Without a name, the verdict means the first candidate of the call, unless a handover prefers another.
+            _verdicts.Add((context.Election, context.Term, verdict.Member));
+            _verdicts.Add((context.Election, context.Term, verdict.Member ?? context.Evidence.Candidates[0].Member));
         }
     }
 
@@ -225,8 +227,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             return handOver.Force ? "forced hand-over" : "hand-over";
         }
 
-        var isAllowed = _verdicts.Contains((command.Election, ledger.Term, leader.Member))
-            || _verdicts.Contains((command.Election, ledger.Term, null));
+        var isChosen = _verdicts.Contains((command.Election, ledger.Term, leader.Member))
+            || (ledger.HandOver is not null && _verdicts.Contains((command.Election, ledger.Term, null)));
+        var isAllowed = isChosen && !ledger.Rejected.Contains(leader);
         return ledger.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName
             ? FindBuiltInExemption(ledger, leader)
             : command.AllowedBy == ledger.PolicyRevision && isAllowed ? "custom policy" : null;
@@ -285,6 +288,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         (ledger.Leader, ledger.Last, ledger.HandOver, ledger.Request) = (leader, leader, null, null);
         ledger.Term++;
         ledger.PassedOver.Clear();
+        ledger.Rejected.Clear();
     }
 
     private void EndSession(SessionId? ended, VacancyCause cause)
@@ -388,6 +392,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         if (ledger.Request!.Candidate is { } candidate)
         {
             ledger.PassedOver.Add(candidate);
+            ledger.Rejected.Add(candidate);
         }
 
         ledger.Request = null;

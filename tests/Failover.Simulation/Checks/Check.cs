@@ -76,7 +76,7 @@ internal abstract class Check(World world, string invariant)
     }
 
     /// <summary>The custom policy has returned a verdict.</summary>
-    public virtual void PolicyEvaluated(string election, long term, PromotionVerdict verdict)
+    public virtual void PolicyEvaluated(PromotionContext context, PromotionVerdict verdict)
     {
     }
 

@@ -29,6 +29,9 @@ internal sealed class ElectionLedger(PromotionPolicy policy)
 
     public HashSet<SessionId> PassedOver { get; } = [];
 
+    /// <summary>The sessions in <see cref="PassedOver"/> that an operator has rejected. A custom policy may promote the others.</summary>
+    public HashSet<SessionId> Rejected { get; } = [];
+
     /// <summary>The true times of the promotions that count against the policy's limit.</summary>
     public List<long> Counted { get; } = [];
 

@@ -114,8 +114,8 @@ internal sealed class History
 
     public void CommandCompleted(MemberProcess process, OperatorResult result) => Notify(check => check.CommandCompleted(process, result));
 
-    public void PolicyEvaluated(string election, long term, PromotionVerdict verdict) =>
-        Notify(check => check.PolicyEvaluated(election, term, verdict));
+    public void PolicyEvaluated(PromotionContext context, PromotionVerdict verdict) =>
+        Notify(check => check.PolicyEvaluated(context, verdict));
 
     public void LeaseConfirmed() => _world.Coverage.Mark("lease confirmed on request");
 

@@ -26,7 +26,7 @@ internal sealed class CustomPolicy(World world)
         process.After(delay, now =>
         {
             world.Trace.Line($"{process.Host.Member}: the policy says of {evaluation.Context.Election}: {verdict.Kind} {verdict.Member ?? verdict.Reason ?? "the best"}");
-            world.History.PolicyEvaluated(evaluation.Context.Election, evaluation.Context.Term, verdict);
+            world.History.PolicyEvaluated(evaluation.Context, verdict);
             process.Coordinator.PolicyEvaluated(evaluation.Id, verdict, now);
         });
     }

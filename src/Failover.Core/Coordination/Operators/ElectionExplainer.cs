@@ -143,9 +143,10 @@ internal sealed class ElectionExplainer(
             yield return $"The election is waiting for the policy '{election.Policy.Name}', which is called repeatedly.";
         }
 
+        var approvals = election.Policy.Approvals > 1 ? $", with {CountText.Of(election.Policy.Approvals, "approval")}" : "";
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
             ? "Its policy promotes the best candidate automatically."
-            : $"Its policy is {election.Policy.Name}, with {CountText.Of(election.Policy.Approvals, "approval")}.";
+            : $"Its policy is {election.Policy.Name}{approvals}.";
         if (election.Policy is { AutomaticHandover: true, Name: PromotionPolicy.OperatorApprovedName })
         {
             yield return "A graceful shutdown or a drain hands over without approval.";

@@ -9,24 +9,51 @@ namespace Failover.Coordination.Vacancies;
 /// <summary>A request to a custom policy, together with its inputs. The verdict is discarded if the inputs change.</summary>
 internal sealed record PolicyEvaluation(long Id, string Election, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
+    /// <summary>The order for this call. <c>Promote()</c> means the first, which may be the only one that the policy checks.</summary>
+    public required ImmutableArray<SessionId> Offered { get; init; }
+
     /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>
     public Link? Evaluator { get; init; }
 
     /// <summary>The verdict, or null while the first one is pending. A pending repeat keeps the preceding <c>Wait</c>.</summary>
     public PromotionVerdict? Verdict { get; init; }
 
+    public bool IsRunning { get; init; } = true;
+
     /// <summary>Whether a verdict that would open a promotion request counts as another <c>Wait</c>.</summary>
     public bool OpensNoRequest { get; init; }
 
-    public bool IsAbout(ElectionState election, IReadOnlyList<RankedCandidate> candidates) =>
-        Term == election.Term
-        && PolicyRevision == election.PolicyRevision
-        && (HasOrder(candidates) || (Verdict?.Kind == PromotionVerdictKind.Wait && DiffersOnlyInTies(candidates)));
+    /// <summary>Whether to wait for this call or use its verdict, instead of calling the policy again.</summary>
+    public bool IsAbout(ElectionState election, IReadOnlyList<RankedCandidate> candidates)
+    {
+        if (Term != election.Term || PolicyRevision != election.PolicyRevision)
+        {
+            return false;
+        }
+
+        // Positions can overtake each other faster than a policy decides, so the order matters only once the call has returned.
+        if (IsRunning)
+        {
+            return candidates.Count == Candidates.Length && candidates.All(candidate => Candidates.Contains(candidate.Session));
+        }
+
+        if (Verdict is { Kind: PromotionVerdictKind.Promote } && !DiffersOnlyInTies(election, candidates))
+        {
+            return false;
+        }
+
+        return HasOrder(candidates) || (Verdict?.Kind == PromotionVerdictKind.Wait && DiffersOnlyInTies(election, candidates));
+    }
 
     /// <summary>A promotion in any election can reorder equal candidates, which must not end the <c>Wait</c> of all the others.</summary>
-    private bool DiffersOnlyInTies(IReadOnlyList<RankedCandidate> candidates) => HasOrder(candidates
-        .OrderByDescending(candidate => (candidate.Priority, candidate.Position))
-        .ThenBy(candidate => Candidates.IndexOf(candidate.Session)));
+    private bool DiffersOnlyInTies(ElectionState election, IReadOnlyList<RankedCandidate> candidates)
+    {
+        var ranked = candidates
+            .OrderByDescending(candidate => (candidate.Priority, candidate.Position))
+            .ThenBy(candidate => Offered.IndexOf(candidate.Session));
+        var ordered = PromotionRules.InOrder(election, new Ranking([.. ranked], []));
+        return Offered.SequenceEqual(ordered.Select(candidate => candidate.Session));
+    }
 
     private bool HasOrder(IEnumerable<RankedCandidate> candidates) =>
         Candidates.SequenceEqual(candidates.Select(candidate => candidate.Session));

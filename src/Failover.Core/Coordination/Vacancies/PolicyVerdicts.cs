@@ -40,12 +40,15 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         && evaluation.IsAbout(election, InputOf(context.State, election));
 
     /// <summary>Returns the verdict for the election's current candidates, or null while the policy is deciding.</summary>
+    /// <remarks>A verdict that promotes always names its member.</remarks>
     public PromotionVerdict? GetOrRequest(ClusterState state, ElectionState election)
     {
         var input = InputOf(state, election);
-        if (_latest.TryGetValue(election.Name, out var evaluation) && evaluation.IsAbout(election, input))
+        if (_latest.TryGetValue(election.Name, out var evaluation) && IsCurrent(state, election, evaluation, input))
         {
-            return evaluation.Verdict;
+            return evaluation.Verdict is { Kind: PromotionVerdictKind.Promote } promote
+                ? ResolveChoice(state, election, evaluation, promote.Member ?? evaluation.Offered[0].Member)
+                : evaluation.Verdict;
         }
 
         if (!_batches.TryAdd(election))
@@ -141,6 +144,34 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
     }
 
+    private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input)
+    {
+        if (!evaluation.IsAbout(election, input))
+        {
+            return false;
+        }
+
+        // A best candidate that has become starved yields to a responsive one, which the policy must check first.
+        return evaluation.Verdict is not { Kind: PromotionVerdictKind.Promote, Member: null }
+            || !candidates.IsStarved(evaluation.Offered[0])
+            || PromotionRules.InOrder(election, Ranking.Of(state, election, candidates))[0].IsStarved;
+    }
+
+    /// <summary>Returns the verdict that promotes the policy's choice, or replaces it if an operator has rejected that session.</summary>
+    private PromotionVerdict? ResolveChoice(ClusterState state, ElectionState election, PolicyEvaluation evaluation, string choice)
+    {
+        if (!evaluation.Candidates.Any(session => session.Member == choice && PromotionRules.IsRejected(election, session)))
+        {
+            return PromotionVerdict.Promote(choice);
+        }
+
+        // The timeout of a request would promote a candidate that neither the policy nor an operator has checked.
+        var mustWait = election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
+        var reason = $"its policy chose {choice}, which an operator has rejected";
+        Complete(evaluation, mustWait ? PromotionVerdict.Wait(reason) : PromotionVerdict.RequireApproval(reason));
+        return GetOrRequest(state, election);
+    }
+
     private bool TryStartDeferred(ClusterState state, string name, long term)
     {
         // The next visit applies an immediate verdict, or requests the call again if the change that prevents it is never committed.
@@ -155,7 +186,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
 
         var input = InputOf(state, election);
-        if (input.Count == 0 || (_latest.TryGetValue(name, out var latest) && latest.IsAbout(election, input)))
+        if (input.Count == 0 || (_latest.TryGetValue(name, out var latest) && IsCurrent(state, election, latest, input)))
         {
             return false;
         }
@@ -197,11 +228,13 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, PromotionVerdict? wait = null)
     {
+        var ranking = Ranking.Of(state, election, candidates);
         var policy = election.Policy.Name;
         var isMissing = _missingPolicies.Contains(policy);
         var evaluation = new PolicyEvaluation(
             context.NextId(), election.Name, election.Term, election.PolicyRevision, [.. input.Select(candidate => candidate.Session)])
         {
+            Offered = [.. PromotionRules.InOrder(election, ranking).Select(candidate => candidate.Session)],
             Evaluator = isMissing ? FindEvaluator(input) : null,
             Verdict = wait,
 
@@ -212,7 +245,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         _latest[election.Name] = evaluation;
         _pending[evaluation.Id] = evaluation;
 
-        var found = evidence.Collect(state, election, Ranking.Of(state, election, candidates));
+        var found = evidence.Collect(state, election, ranking);
         var about = new PromotionContext(election.Name, election.Term, found, election.History);
         if (!isMissing)
         {
@@ -232,7 +265,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private void Complete(PolicyEvaluation evaluation, PromotionVerdict verdict)
     {
-        var completed = evaluation with { Verdict = evaluation.OpensNoRequest ? WithoutRequest(evaluation, verdict) : verdict };
+        var completed = evaluation with
+        {
+            Verdict = evaluation.OpensNoRequest ? WithoutRequest(evaluation, verdict) : verdict,
+            IsRunning = false,
+        };
         _pending.Remove(evaluation.Id);
         _latest[evaluation.Election] = completed;
         scan.Invalidate(evaluation.Election);

@@ -204,11 +204,11 @@ internal sealed class VacancyFilling(
         && _revisions.FindBrieflyLate(state, request, ranking) is { Count: > 0 } late
         && (late.Contains(proposed) || ranking.Eligible.Any(candidate => candidate.Session == proposed));
 
-    /// <summary>Promotes a custom policy's choice, or the best candidate if it named none. An ineligible choice needs approval.</summary>
+    /// <summary>Promotes a custom policy's choice. An ineligible choice needs approval.</summary>
     private static PromotionDecision PromoteChoice(ClusterState state, ElectionState election, Ranking ranking, string? choice)
     {
         var ordered = PromotionRules.InOrder(election, ranking);
-        if (ordered.FirstOrDefault(candidate => choice is null || candidate.Session.Member == choice) is { } chosen)
+        if (ordered.FirstOrDefault(candidate => candidate.Session.Member == choice) is { } chosen)
         {
             return new PromotionDecision.Promote(chosen.Session, election.PolicyRevision);
         }
