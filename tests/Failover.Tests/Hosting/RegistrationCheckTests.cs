@@ -22,6 +22,16 @@ public sealed class RegistrationCheckTests : IDisposable
         { nameof(FastMailer), services => services.AddHostedService<FastMailer>() },
     };
 
+    public static TheoryData<string, Action<IServiceCollection>> Singletons { get; } = new()
+    {
+        { "AddSingleton<Mailer>()", services => services.AddSingleton<Mailer>() },
+        { "AddSingleton<Mailer>(instance)", services => services.AddSingleton(new Mailer()) },
+        { "AddSingleton<Mailer>(factory)", services => services.AddSingleton(_ => new Mailer()) },
+        { "AddSingleton<Mailer, FastMailer>()", services => services.AddSingleton<Mailer, FastMailer>() },
+        { "AddSingleton<Sweeper>()", services => services.AddSingleton<Sweeper>() },
+        { "AddSingleton<ScriptedRound>()", services => services.AddSingleton<ScriptedRound>() },
+    };
+
     public void Dispose() => _logs.Dispose();
 
     [Theory]
@@ -65,6 +75,47 @@ public sealed class RegistrationCheckTests : IDisposable
         }
     }
 
+    [Theory]
+    [MemberData(nameof(Singletons), DisableDiscoveryEnumeration = true)]
+    public void Leader_work_that_is_also_a_singleton_causes_one_warning_in_either_order(string call, Action<IServiceCollection> register)
+    {
+        foreach (var configure in new[] { register + AddLeaderWork, AddLeaderWork + register })
+        {
+            using var host = Build(configure);
+            _logs.Clear();
+
+            host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+            var warning = Assert.Single(_logs.Warnings);
+            Assert.StartsWith("1455 AddLeader", warning, StringComparison.Ordinal);
+            Assert.Contains($"is also registered as a singleton, by {call},", warning, StringComparison.Ordinal);
+            Assert.Contains("Remove that registration or make it scoped", warning, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void A_singleton_that_the_leader_does_not_resolve_causes_no_warning()
+    {
+        using var host = Build(services => AddLeaderWork(services
+            .AddKeyedSingleton<Mailer>("other").AddSingleton<Sweeper>().AddScoped<Sweeper>().AddTransient<ScriptedRound>()));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Empty(_logs.Warnings);
+    }
+
+    [Fact]
+    public void A_round_that_only_the_container_knows_is_logged()
+    {
+        using var host = Build(services => services.AddScoped<ScriptedRound>().AddFailover().AddElection("mail"));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Equal(
+            ["1430 ScriptedRound is registered as an ordinary service, so Failover never calls it. Register it with AddLeaderLoop."],
+            _logs.Warnings);
+    }
+
     [Fact]
     public async Task Other_hosted_services_do_not_matter()
     {
@@ -103,7 +154,7 @@ public sealed class RegistrationCheckTests : IDisposable
     {
         using var host = Build(services =>
         {
-            var failover = services.AddSingleton<Sweeper>().AddFailover().AddElection("mail");
+            var failover = services.AddScoped<Sweeper>().AddFailover().AddElection("mail");
             _ = isAdded ? failover.AddLeaderService<Sweeper>("mail") : failover;
         });
 
@@ -140,6 +191,17 @@ public sealed class RegistrationCheckTests : IDisposable
 
         Assert.Equal(
             (LogLevel.Information, "This member will not lead mail, because the Candidate setting is false."), await _logs.NextAsync(1410));
+    }
+
+    private static void AddLeaderWork(IServiceCollection services)
+    {
+        foreach (var election in new[] { "mail", "jobs" })
+        {
+            services.AddSingleton<ServiceScript>().AddFailover().AddElection(election)
+                .AddLeaderHostedService<Mailer>(election)
+                .AddLeaderService<Sweeper>(election)
+                .AddLeaderLoop<ScriptedRound>(election, TimeSpan.FromSeconds(1));
+        }
     }
 
     private IHost Build(Action<IServiceCollection> configure)

@@ -84,6 +84,9 @@ internal sealed class Harness : IAsyncDisposable
     /// <summary>A lease as the driver grants it.</summary>
     public SessionLease Grant() => new(Time, Time.GetTimestampIn(LeaseDuration), Margin);
 
+    /// <summary>A lease that outlasts the test.</summary>
+    public SessionLease GrantLongLease() => new(Time, Time.GetTimestampIn(TimeSpan.FromDays(1)), Margin);
+
     /// <summary>Makes this member the leader.</summary>
     public SessionLease Elect(long term)
     {
@@ -101,7 +104,7 @@ internal sealed class Harness : IAsyncDisposable
     /// <summary>Makes this member the leader, with a lease that outlasts the test.</summary>
     public HeldLeadership ElectWithLongLease(long term)
     {
-        Elect(term, new SessionLease(Time, Time.GetTimestampIn(TimeSpan.FromDays(1)), Margin));
+        Elect(term, GrantLongLease());
         return (HeldLeadership)Orders.Leadership!;
     }
 

@@ -13,6 +13,8 @@ internal sealed class ServiceScript
 
     public Action Creating { get; set; } = () => { };
 
+    public Action Disposing { get; set; } = () => { };
+
     public int MaxAtOnce { get; private set; }
 
     public static async Task UntilLost(Leadership leadership, CancellationToken lost) =>
