@@ -27,7 +27,6 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
         await WarmUpAsync();
         await using var feed = new TaskFeed(cluster.Store, TasksPerSecond, HashRounds);
         feed.Start();
-        await SettleAsync();
 
         List<FaultOutcome> outcomes = [];
         foreach (var (title, fault) in new (string, Func<Task<FaultOutcome>>)[]
@@ -35,12 +34,12 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
             ("The leader is killed", faults.KillLeaderAsync),
             ("The leader hangs", faults.PauseLeaderAsync),
             ("The leader is stopped for maintenance", faults.StopLeaderAsync),
-            ("The coordinator is killed", faults.KillCoordinatorAsync),
+            ("The coordinator is killed", () => faults.KillCoordinatorAsync(restart: false)),
         })
         {
+            await SettleAsync();
             narrator.Chapter(title);
             outcomes.Add(await fault());
-            await SettleAsync();
         }
 
         narrator.Chapter("Results");

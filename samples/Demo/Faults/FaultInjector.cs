@@ -61,7 +61,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         return outcome;
     }
 
-    public async Task<FaultOutcome> KillCoordinatorAsync()
+    public async Task<FaultOutcome> KillCoordinatorAsync(bool restart = true)
     {
         const string Fault = "coordinator killed";
         var leader = await LeaderAsync();
@@ -84,7 +84,11 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
             outcome = await SuccessorAsync(Fault, leader, from, at);
         }
 
-        await RestartAsync(coordinator);
+        if (restart)
+        {
+            await RestartAsync(coordinator);
+        }
+
         return outcome;
     }
 
