@@ -95,12 +95,11 @@ test_under_wine() {
 # The test runners color their summaries on GitHub, even in a pipe, and the patterns that read them expect plain text.
 without_colors() { sed -u 's/\x1b\[[0-9;]*m//g'; }
 
-# record_tests MINUTES COMMAND... tests what was built before, and adds the results to the totals.
-# A test that is silent for that many minutes counts as hung.
-record_tests() {
-  "${@:2}" --no-build --results-directory "$scratch/results" --hangdump --hangdump-type Mini --hangdump-timeout "$1m" 2>&1 |
-    without_colors | tee -a "$scratch/log"
-}
+# record_results COMMAND... tests what was built before, and adds the results to the totals.
+record_results() { "$@" --no-build --results-directory "$scratch/results" 2>&1 | without_colors | tee -a "$scratch/log"; }
+
+# record_tests MINUTES COMMAND... also counts a test as hung if it is silent for that many minutes.
+record_tests() { record_results "${@:2}" --hangdump --hangdump-type Mini --hangdump-timeout "$1m"; }
 
 test_projects() { grep -l '"xunit.v3"' tests/*/*.csproj | cut -d / -f 2; }
 

@@ -10,11 +10,12 @@ public sealed partial class TestSelectionTests
     private const string Filter = "tests/Quick.slnf";
 
     [Fact]
-    public void The_readme_has_one_test_command_and_CI_knows_its_filter()
+    public void The_readme_has_one_test_command_that_ends_a_hung_test_and_CI_knows_its_filter()
     {
         var command = Assert.Single(Read("README.md").Split('\n'), line => line.StartsWith("dotnet test", StringComparison.Ordinal));
 
         Assert.Contains($"--solution {Filter} ", command, StringComparison.Ordinal);
+        Assert.Contains("--hangdump --hangdump-type Mini --hangdump-timeout 10m", command, StringComparison.Ordinal);
         Assert.Contains(Filter, Read(".ci/run"), StringComparison.Ordinal);
     }
 
