@@ -27,7 +27,7 @@ internal sealed class StarvingCluster : IAsyncDisposable
     /// <summary>How long the log must stay unchanged before no entry is assumed to be in progress.</summary>
     private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>The processes run these builds in turn, to compare or mix releases (CONTRIBUTING.md).</summary>
+    /// <summary>The processes run these builds in turn, to compare or mix releases (tests/README.md).</summary>
     private static readonly string[] Builds = Environment.GetEnvironmentVariable("FAILOVER_TEST_STARVATION_BUILDS") is { Length: > 0 } set
         ? set.Split(Path.PathSeparator)
         : [AppContext.BaseDirectory];

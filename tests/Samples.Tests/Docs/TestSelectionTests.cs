@@ -49,8 +49,8 @@ public sealed partial class TestSelectionTests
     }
 
     [Fact]
-    public void The_contributor_guide_lists_exactly_the_variables_that_tests_use() =>
-        Assert.Equal(VariablesIn(TestFiles("*.cs")), VariablesIn(["CONTRIBUTING.md"]));
+    public void The_readme_of_the_tests_lists_exactly_the_variables_that_tests_use() =>
+        Assert.Equal(VariablesIn(TestFiles("*.cs")), VariablesIn(["tests/README.md"]));
 
     [Fact]
     public void A_level_is_accepted_in_any_case()
