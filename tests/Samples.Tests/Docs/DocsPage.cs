@@ -53,7 +53,7 @@ internal sealed partial class DocsPage
                 [
                     CSharpSyntaxTree.ParseText(isWebProject ? WebUsings : ConsoleUsings, Language),
                     CSharpSyntaxTree.ParseText(earlier.NormalizeWhitespace().ToFullString(), Language),
-                    CSharpSyntaxTree.ParseText(WithContext(example, usings).ToFullString(), Language, $"{path}:{line}"),
+                    CSharpSyntaxTree.ParseText(WithContext(example, usings, isWebProject).ToFullString(), Language, $"{path}:{line}"),
                 ],
                 References,
                 new CSharpCompilationOptions(
@@ -128,13 +128,13 @@ internal sealed partial class DocsPage
 
     private static string NameOf(MemberDeclarationSyntax type) => ((BaseTypeDeclarationSyntax)type).Identifier.Text;
 
-    private static CompilationUnitSyntax WithContext(CompilationUnitSyntax example, List<UsingDirectiveSyntax> earlier)
+    private static CompilationUnitSyntax WithContext(CompilationUnitSyntax example, List<UsingDirectiveSyntax> earlier, bool isWebProject)
     {
         var code = example.ToString();
         var context = "";
         if (!code.Contains("var builder", StringComparison.Ordinal) && UsesBuilderOrApp().IsMatch(code))
         {
-            context += "var builder = WebApplication.CreateBuilder(args);\n";
+            context += isWebProject ? "var builder = WebApplication.CreateBuilder(args);\n" : "var builder = Host.CreateApplicationBuilder(args);\n";
             context += code.Contains("app.", StringComparison.Ordinal) && !code.Contains("var app", StringComparison.Ordinal) ? "var app = builder.Build();\n" : "";
         }
 
