@@ -9,7 +9,7 @@ public sealed class PublishTests(PackedFeed packages)
     [ExtraBuilds]
     [InlineData("PublishAot")]
     [InlineData("PublishTrimmed", "PublishReadyToRun")]
-    public async Task A_published_program_reads_every_setting(params string[] forms)
+    public async Task A_published_program_reads_every_setting_and_runs_a_loop(params string[] forms)
     {
         Assert.SkipUnless(HasLinker || !forms.Contains("PublishAot"), "Native AOT requires clang or gcc for linking");
         var consumer = packages.CreateConsumer(forms[0]);
@@ -25,6 +25,8 @@ public sealed class PublishTests(PackedFeed packages)
 
         Assert.DoesNotContain("warning", log, StringComparison.Ordinal);
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
+        Assert.Contains("a round of Poller failed", printed, StringComparison.Ordinal);
+        Assert.Contains("third round of shards.0", printed, StringComparison.Ordinal);
     }
 
     /// <summary>On Windows, the SDK looks for Visual Studio and reports missing tools itself.</summary>
