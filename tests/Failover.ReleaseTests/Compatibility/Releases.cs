@@ -27,8 +27,9 @@ internal static class Releases
     public const string V1_4 = "b1e364c41288971c44fa30db275e8b340f04f45f";
     public const string V1_5 = "a21f9a1b29b5433b89099f3b83ebcb62aa1ab403";
     public const string V1_6 = "f673af52d752e3fca0606638d8dc799591e3049d";
+    public const string V1_7 = "f6bd6701178ca4d8f2fe8ddb65e2250c07dd7781";
 
     /// <summary>The baseline of package validation. .ci/testbed/install.sh reads the commit from this declaration.</summary>
-    public const string Latest = "f6bd6701178ca4d8f2fe8ddb65e2250c07dd7781";
-    public const string LatestVersion = "1.7.0";
+    public const string Latest = "da3a4b6b393a7ffd4ee0b077412253c3adf5f5ba";
+    public const string LatestVersion = "1.8.0";
 }
