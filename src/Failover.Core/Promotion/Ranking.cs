@@ -9,7 +9,8 @@ namespace Failover.Promotion;
 /// </summary>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
-    public static Ranking Of(ClusterState state, ElectionState election, ICandidateTracker tracker, bool ignoresStarvation = false)
+    public static Ranking Of(
+        ClusterState state, ElectionState election, ICandidateTracker tracker, bool ignoresStarvation = false, PendingLoad? pending = null)
     {
         var set = state.FindPartition(election.Name)?.Set;
         List<RankedCandidate> eligible = [];
@@ -40,7 +41,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
             });
         }
 
-        eligible.Sort((left, right) => Compare(left, right, set, tracker));
+        eligible.Sort((left, right) => Compare(left, right, set, tracker, pending));
         return new Ranking(eligible, excluded);
     }
 
@@ -77,7 +78,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         Labels = state.SessionOf(member)?.Labels ?? ReadOnlyDictionary<string, string>.Empty,
     };
 
-    private static int Compare(RankedCandidate left, RankedCandidate right, string? set, ICandidateTracker tracker)
+    private static int Compare(RankedCandidate left, RankedCandidate right, string? set, ICandidateTracker tracker, PendingLoad? pending)
     {
         var coordinator = tracker.Coordinator;
         var order = right.Priority.CompareTo(left.Priority);
@@ -85,11 +86,12 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         order = order != 0 ? order : left.IsStarved.CompareTo(right.IsStarved);
         order = order != 0 ? order : left.LastFailedTerm.CompareTo(right.LastFailedTerm);
         order = order != 0 ? order : left.WasUnhealthyLeader.CompareTo(right.WasUnhealthyLeader);
-        order = order != 0 || set is null
-            ? order
-            : tracker.PartitionsOf(set, left.Session.Member).CompareTo(tracker.PartitionsOf(set, right.Session.Member));
-        order = order != 0 ? order : left.Leaderships.CompareTo(right.Leaderships);
+        order = order != 0 ? order : LoadInSet(left.Session.Member).CompareTo(LoadInSet(right.Session.Member));
+        order = order != 0 ? order : Load(left).CompareTo(Load(right));
         order = order != 0 ? order : (left.Session.Member == coordinator).CompareTo(right.Session.Member == coordinator);
         return order != 0 ? order : string.CompareOrdinal(left.Session.Member, right.Session.Member);
+
+        int LoadInSet(string member) => set is null ? 0 : tracker.PartitionsOf(set, member) + (pending?.Of(member, set) ?? 0);
+        int Load(RankedCandidate candidate) => candidate.Leaderships + (pending?.Of(candidate.Session.Member) ?? 0);
     }
 }

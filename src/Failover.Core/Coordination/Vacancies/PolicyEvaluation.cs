@@ -6,16 +6,25 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>A request to a custom policy, together with its inputs. The verdict is discarded if the inputs change.</summary>
+/// <summary>A call of a custom policy, together with its inputs. Decides which changes of the inputs make the verdict obsolete.</summary>
 internal sealed record PolicyEvaluation(long Id, string Election, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
     /// <summary>The order for this call. <c>Promote()</c> means the first, which may be the only one that the policy checks.</summary>
     public required ImmutableArray<SessionId> Offered { get; init; }
 
+    /// <summary>Whether the call counts as load, and its order includes that of other calls. Only then may all of them promote.</summary>
+    public bool SpreadsLoad { get; init; }
+
+    /// <summary>The election's partition set, or null.</summary>
+    public string? Set { get; init; }
+
+    /// <summary>The number of promotions before this call that relied on <see cref="SpreadsLoad"/>.</summary>
+    public long SpreadPromotions { get; init; }
+
     /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>
     public Link? Evaluator { get; init; }
 
-    /// <summary>The verdict, or null while the first one is pending. A pending repeat keeps the preceding <c>Wait</c>.</summary>
+    /// <summary>The verdict, or null while the first one is pending. A pending repeat or retry keeps the preceding one.</summary>
     public PromotionVerdict? Verdict { get; init; }
 
     public bool IsRunning { get; init; } = true;
@@ -37,15 +46,20 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
             return candidates.Count == Candidates.Length && candidates.All(candidate => Candidates.Contains(candidate.Session));
         }
 
-        if (Verdict is { Kind: PromotionVerdictKind.Promote } && !DiffersOnlyInTies(election, candidates))
+        return Verdict switch
         {
-            return false;
-        }
-
-        return HasOrder(candidates) || (Verdict?.Kind == PromotionVerdictKind.Wait && DiffersOnlyInTies(election, candidates));
+            // The next coordinator could not reproduce an order that pending calls changed, and another reason would void the approvals.
+            { Kind: PromotionVerdictKind.RequireApproval } => HasOrder(candidates) && (!SpreadsLoad || Offered.SequenceEqual(Candidates)),
+            { Kind: PromotionVerdictKind.Wait } => HasOrder(candidates) || DiffersOnlyInTies(election, candidates),
+            { Member: null } when SpreadsLoad => DiffersOnlyInTies(election, candidates),
+            _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
+        };
     }
 
-    /// <summary>A promotion in any election can reorder equal candidates, which must not end the <c>Wait</c> of all the others.</summary>
+    /// <summary>Whether neither pending calls nor promotions have changed the best candidate.</summary>
+    public bool HasUsualChoice(IReadOnlyList<RankedCandidate> candidates) => Offered[0] == Candidates[0] && HasOrder(candidates);
+
+    /// <summary>A promotion in any election can reorder equal candidates, which must not void the verdicts of all the others.</summary>
     private bool DiffersOnlyInTies(ElectionState election, IReadOnlyList<RankedCandidate> candidates)
     {
         var ranked = candidates

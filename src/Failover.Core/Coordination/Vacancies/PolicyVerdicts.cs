@@ -32,6 +32,8 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private readonly PolicyBatches _batches = new(context);
 
+    private PendingLoad _load = new();
+    private long _spreadPromotions;
     private TimeSpan _nextRound;
 
     /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
@@ -46,6 +48,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         var input = InputOf(state, election);
         if (_latest.TryGetValue(election.Name, out var evaluation) && IsCurrent(state, election, evaluation, input))
         {
+            if (evaluation is { SpreadsLoad: true, Verdict.Kind: PromotionVerdictKind.Promote } && !evaluation.HasUsualChoice(input))
+            {
+                _spreadPromotions++;
+            }
+
             return evaluation.Verdict is { Kind: PromotionVerdictKind.Promote } promote
                 ? ResolveChoice(state, election, evaluation, promote.Member ?? evaluation.Offered[0].Member)
                 : evaluation.Verdict;
@@ -98,11 +105,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     {
         if (_latest.Remove(election, out var evaluation))
         {
-            _pending.Remove(evaluation.Id);
+            EndCall(evaluation);
         }
     }
 
-    /// <summary>Ends the calls whose evaluator's channel closed before the result arrived. A <c>Wait</c> stands.</summary>
+    /// <summary>Ends the calls whose evaluator's channel closed before the result arrived. A preceding verdict stands.</summary>
     public void EndLostCalls()
     {
         if (_pending.Count == 0)
@@ -112,9 +119,9 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
         foreach (var lost in _pending.Values.Where(call => call.Evaluator is { } evaluator && !context.Links.Has(evaluator)).ToArray())
         {
-            if (lost.Verdict is { } wait)
+            if (lost.Verdict is { } preceding)
             {
-                Complete(lost, wait);
+                Complete(lost, preceding);
             }
             else
             {
@@ -146,7 +153,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input)
     {
-        if (!evaluation.IsAbout(election, input))
+        if (!evaluation.IsAbout(election, input) || NeedsRetry(election, evaluation, input))
         {
             return false;
         }
@@ -156,6 +163,16 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             || !candidates.IsStarved(evaluation.Offered[0])
             || PromotionRules.InOrder(election, Ranking.Of(state, election, candidates))[0].IsStarved;
     }
+
+    /// <summary>
+    /// Concurrent promotions count as a change of order, even if together they restore it. The call may have failed only because theirs
+    /// held all the connections.
+    /// </summary>
+    private bool NeedsRetry(ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
+        evaluation is { IsRunning: false, Verdict.Kind: PromotionVerdictKind.RequireApproval }
+        && evaluation.SpreadPromotions < _spreadPromotions
+        && election.Request is { Approvals.Count: 0 }
+        && input.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < input.Count;
 
     /// <summary>Returns the verdict that promotes the policy's choice, or replaces it if an operator has rejected that session.</summary>
     private PromotionVerdict? ResolveChoice(ClusterState state, ElectionState election, PolicyEvaluation evaluation, string choice)
@@ -228,7 +245,18 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, PromotionVerdict? wait = null)
     {
-        var ranking = Ranking.Of(state, election, candidates);
+        var previous = _latest.GetValueOrDefault(election.Name) is { } latest && latest.Term == election.Term ? latest : null;
+        var isRetry = previous is not null && previous.IsAbout(election, input) && NeedsRetry(election, previous, input);
+        Forget(election.Name);
+        if (_pending.Count == 0)
+        {
+            // Drops the entries of members that have left.
+            _load = new PendingLoad();
+        }
+
+        // Once the policy has objected, it is offered the usual best candidate, whatever other calls are pending.
+        var spreadsLoad = election.Request is null && previous?.Verdict is null or { Kind: PromotionVerdictKind.Promote, Member: null };
+        var ranking = Ranking.Of(state, election, candidates, pending: spreadsLoad ? _load : null);
         var policy = election.Policy.Name;
         var isMissing = _missingPolicies.Contains(policy);
         var evaluation = new PolicyEvaluation(
@@ -236,12 +264,15 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         {
             Offered = [.. PromotionRules.InOrder(election, ranking).Select(candidate => candidate.Session)],
             Evaluator = isMissing ? FindEvaluator(input) : null,
-            Verdict = wait,
+            Verdict = isRetry ? previous!.Verdict : wait,
+            SpreadsLoad = spreadsLoad,
+            Set = state.FindPartition(election.Name)?.Set,
+            SpreadPromotions = _spreadPromotions,
 
             // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
             OpensNoRequest = wait is not null && election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote,
         };
-        Forget(election.Name);
+        _load.Add(evaluation.Offered[0].Member, evaluation.Set, spreadsLoad ? 1 : 0);
         _latest[election.Name] = evaluation;
         _pending[evaluation.Id] = evaluation;
 
@@ -265,17 +296,32 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
     private void Complete(PolicyEvaluation evaluation, PromotionVerdict verdict)
     {
+        // A retry must not void an approval that has arrived meanwhile.
+        if (evaluation.Verdict is { Kind: PromotionVerdictKind.RequireApproval } retried
+            && context.State.Elections.GetValueOrDefault(evaluation.Election)?.Request is { Approvals.Count: > 0 })
+        {
+            verdict = retried;
+        }
+
         var completed = evaluation with
         {
             Verdict = evaluation.OpensNoRequest ? WithoutRequest(evaluation, verdict) : verdict,
             IsRunning = false,
         };
-        _pending.Remove(evaluation.Id);
+        EndCall(evaluation);
         _latest[evaluation.Election] = completed;
         scan.Invalidate(evaluation.Election);
         if (completed.Verdict is { Kind: PromotionVerdictKind.Wait })
         {
             _repeats.Enqueue(new Repeat(completed, context.Now + RepeatDelay));
+        }
+    }
+
+    private void EndCall(PolicyEvaluation evaluation)
+    {
+        if (_pending.Remove(evaluation.Id) && evaluation.SpreadsLoad)
+        {
+            _load.Add(evaluation.Offered[0].Member, evaluation.Set, -1);
         }
     }
 

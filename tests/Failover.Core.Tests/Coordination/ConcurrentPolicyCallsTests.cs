@@ -1,0 +1,178 @@
+using static Failover.Core.Tests.Support.PolicyScenes;
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Coordination;
+
+/// <summary>A custom policy decides about many vacancies at once, and each promotion changes the load of the standbys b and c.</summary>
+public sealed class ConcurrentPolicyCallsTests
+{
+    private static readonly PromotionPolicy Own = new() { Name = "own", Approvals = 2 };
+    private static readonly PromotionVerdict NoConnection = PromotionVerdict.RequireApproval("the policy 'own' failed: no connection");
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(16)]
+    [InlineData(600)]
+    public void One_call_per_vacancy_spreads_each_set_evenly(int partitions)
+    {
+        var coordinator = CrashedWithPartitions(Own, partitions, "billing", "orders");
+
+        var calls = Run(coordinator, 0, 4_000, (_, _) => PromotionVerdict.Promote());
+
+        Assert.Equal(2 * partitions, calls.Count);
+        Assert.All(calls, call => Assert.Equal(Id(BestOf(call)), ElectionOf(coordinator, call).Leader));
+        Assert.Equal((partitions, partitions), SharesOf(coordinator));
+        Assert.Equal(partitions / 2, calls.Count(call => call.Context.Election[0] == 'b' && BestOf(call) == "c"));
+    }
+
+    [Fact]
+    public void A_candidate_that_fails_the_check_of_the_policy_gets_nothing()
+    {
+        var coordinator = CrashedWithPartitions(Own, 32, "orders");
+
+        Run(coordinator, 0, 20_000, (best, _) => best == "c" ? PromotionVerdict.Wait("c lags") : PromotionVerdict.Promote());
+
+        Assert.Equal((16, 0), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void Elections_that_stop_waiting_together_are_spread()
+    {
+        var coordinator = CrashedWithPartitions(Own, 32, "orders");
+        Assert.Equal(32, Run(coordinator, 0, 4_000, (_, _) => PromotionVerdict.Wait("the database is down")).Count);
+
+        Run(coordinator, 4_000, 7_000, (_, _) => PromotionVerdict.Promote());
+
+        Assert.Equal((16, 16), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void Another_waiting_election_does_not_keep_the_least_loaded_candidate_from_being_offered()
+    {
+        var coordinator = CrashedWithPartitions(Own, 2, "orders");
+
+        var calls = Run(coordinator, 0, 6_000, (_, _) => PromotionVerdict.Wait("it lags"));
+
+        Assert.Equal(["c", "b"], calls.Where(call => call.Context.Election == "orders.1").Select(BestOf));
+    }
+
+    [Fact]
+    public void A_named_choice_is_obsolete_after_a_promotion_has_changed_the_order()
+    {
+        var coordinator = CrashedWithPartitions(Own, 2, "orders");
+
+        TakeCalls(coordinator).ForEach(call => Decide(coordinator, call, PromotionVerdict.Promote("b")));
+
+        Assert.Equal((1, 0), SharesOf(coordinator));
+        Assert.Equal("c", BestOf(Assert.Single(TakeCalls(coordinator))));
+    }
+
+    [Fact]
+    public void Pending_calls_do_not_void_a_named_choice()
+    {
+        var coordinator = CrashedWithPartitions(Own, 32, "orders");
+
+        Assert.Equal(32, Run(coordinator, 0, 1_000, (_, _) => PromotionVerdict.Promote("c")).Count);
+        Assert.Equal((0, 32), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void Pending_calls_do_not_affect_the_ranking_outside_the_policy()
+    {
+        var coordinator = CrashedWithPartitions(Own, 2, "orders");
+        Decide(coordinator, TakeCalls(coordinator)[1], PromotionVerdict.Wait("c lags"));
+
+        coordinator.Execute(new OperatorCommand.SetPolicy("orders.1", PromotionPolicy.Automatic, By("automatic")));
+
+        Assert.Equal(Id("b"), coordinator.Log.State.Elections["orders.1"].Leader);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(10)]
+    [InlineData(50)]
+    public void Calls_that_find_no_free_connection_are_retried_while_others_promote(int connections)
+    {
+        var coordinator = CrashedWithPartitions(Own, 100, "orders");
+
+        Run(coordinator, 0, 60_000, (_, index) => index < connections ? PromotionVerdict.Promote() : NoConnection);
+
+        Assert.DoesNotContain(coordinator.Log.State.Elections.Values, election => election.IsVacant);
+        Assert.InRange(SharesOf(coordinator).B, 48, 52);
+    }
+
+    [Fact]
+    public void Failures_stand_if_no_call_promotes()
+    {
+        var coordinator = CrashedWithPartitions(Own, 32, "orders");
+        Run(coordinator, 0, 1_000, (_, _) => NoConnection);
+
+        Assert.Empty(TakeCalls(coordinator.Until(20_000)));
+        Assert.All(coordinator.Log.State.Elections.Values, election => Assert.Equal(NoConnection.Reason, election.Request?.Why));
+    }
+
+    [Fact]
+    public void An_approval_that_arrives_during_a_retry_is_kept()
+    {
+        var coordinator = CrashedWithPartitions(Own, 3, "orders");
+        var calls = TakeCalls(coordinator);
+        calls.ForEach(call => Decide(coordinator, call, call == calls[0] ? NoConnection : PromotionVerdict.Promote()));
+        var retry = Assert.Single(TakeCalls(coordinator));
+
+        Approve(coordinator, ElectionOf(coordinator, retry).Request!);
+        Decide(coordinator, retry, PromotionVerdict.Wait("b lags"));
+
+        Assert.Single(ElectionOf(coordinator.Until(5_000), retry).Request!.Approvals);
+    }
+
+    [Fact]
+    public void A_reason_that_names_the_best_candidate_keeps_its_approvals_under_the_next_coordinator()
+    {
+        var first = CrashedWithPartitions(Own, 8, "orders");
+        Run(first, 0, 1_000, CheckBest);
+        foreach (var election in first.Log.State.Elections.Values)
+        {
+            Assert.Equal("check b", election.Request!.Why);
+            Approve(first, election.Request);
+        }
+
+        var next = CoordinatorHarness.Settled(first.Log);
+
+        Assert.Equal(8, Run(next, 0, 10_000, CheckBest).Count);
+        Assert.All(next.Log.State.Elections.Values, election => Assert.Single(election.Request!.Approvals));
+
+        static PromotionVerdict CheckBest(string best, int index) => PromotionVerdict.RequireApproval($"check {best}");
+    }
+
+    /// <summary>Completes the running calls every 250 ms. The policy receives the best candidate, and its index among them.</summary>
+    private static List<CoordinatorOutput.EvaluatePolicy> Run(
+        CoordinatorHarness coordinator, int fromMs, int untilMs, Func<string, int, PromotionVerdict> policy)
+    {
+        List<CoordinatorOutput.EvaluatePolicy> calls = [];
+        for (var at = fromMs; at <= untilMs; at += 250)
+        {
+            foreach (var (index, call) in TakeCalls(coordinator.Until(at)).Index())
+            {
+                calls.Add(call);
+                Decide(coordinator, call, policy(BestOf(call), index));
+            }
+        }
+
+        return calls;
+    }
+
+    private static void Approve(CoordinatorHarness coordinator, PromotionRequest request) => coordinator.Execute(
+        new OperatorCommand.Approve(request.Election, request.Number, request.Revision, null, false, Operator("ann", request.Election)));
+
+    private static string BestOf(CoordinatorOutput.EvaluatePolicy call) => call.Context.Evidence.Candidates[0].Member;
+
+    private static ElectionState ElectionOf(CoordinatorHarness coordinator, CoordinatorOutput.EvaluatePolicy call) =>
+        coordinator.Log.State.Elections[call.Context.Election];
+
+    private static (int B, int C) SharesOf(CoordinatorHarness coordinator)
+    {
+        var led = coordinator.Log.State.Elections.Values.ToLookup(election => election.Leader?.Member);
+        return (led["b"].Count(), led["c"].Count());
+    }
+}
