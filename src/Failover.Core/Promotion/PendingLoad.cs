@@ -1,9 +1,12 @@
 namespace Failover.Promotion;
 
-/// <summary>The leaderships that each member gets if the pending calls of custom policies promote their best candidates.</summary>
+/// <summary>The leaderships that each member gets if overlapping calls of custom policies promote their best candidates.</summary>
 internal sealed class PendingLoad
 {
     private readonly Dictionary<(string Member, string? Set), int> _counts = [];
+
+    /// <summary>How many of the calls have led to a promotion.</summary>
+    public int Promotions { get; set; }
 
     /// <summary>Returns the member's load in a partition set, or without a set its total.</summary>
     public int Of(string member, string? set = null) => _counts.GetValueOrDefault((member, set));

@@ -113,6 +113,45 @@ public sealed class ConcurrentPolicyCallsTests
     }
 
     [Fact]
+    public void An_ineligible_choice_causes_no_retry_of_another_call()
+    {
+        var coordinator = CrashedWithPartitions(Own, 2, "orders");
+        var calls = TakeCalls(coordinator);
+
+        Decide(coordinator, calls[0], NoConnection);
+        Decide(coordinator, calls[1], PromotionVerdict.Promote("unknown"));
+
+        Assert.Empty(TakeCalls(coordinator.Until(20_000)));
+    }
+
+    [Fact]
+    public void Promotions_of_later_calls_that_keep_the_order_cause_no_retry()
+    {
+        var coordinator = CrashedWithPartitions(Own, 2, "orders");
+        var calls = TakeCalls(coordinator);
+        Decide(coordinator, calls[0], NoConnection);
+        Decide(coordinator, calls[1], PromotionVerdict.Wait("c lags"));
+
+        Decide(coordinator, Assert.Single(TakeCalls(coordinator.Until(6_000))), PromotionVerdict.Promote("c"));
+
+        Assert.Empty(TakeCalls(coordinator.Until(20_000)));
+        Assert.Equal((0, 1), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void Vacancies_with_open_requests_are_also_filled_concurrently()
+    {
+        var first = CrashedWithPartitions(Own, 32, "orders");
+        Run(first, 0, 1_000, (_, _) => NoConnection);
+        var next = CoordinatorHarness.Settled(first.Log);
+
+        var calls = Run(next, 0, 10_000, (_, _) => PromotionVerdict.Promote());
+
+        Assert.InRange(calls.Count, 32, 3 * 32);
+        Assert.Equal((16, 16), SharesOf(next));
+    }
+
+    [Fact]
     public void An_approval_that_arrives_during_a_retry_is_kept()
     {
         var coordinator = CrashedWithPartitions(Own, 3, "orders");

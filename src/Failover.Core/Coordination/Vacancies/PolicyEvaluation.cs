@@ -18,8 +18,11 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
     /// <summary>The election's partition set, or null.</summary>
     public string? Set { get; init; }
 
-    /// <summary>The number of promotions before this call that relied on <see cref="SpreadsLoad"/>.</summary>
-    public long SpreadPromotions { get; init; }
+    /// <summary>Shared by the calls that overlap.</summary>
+    public required PendingLoad Load { get; init; }
+
+    /// <summary>The promotions of <see cref="Load"/> when this call started.</summary>
+    public int EarlierPromotions { get; init; }
 
     /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>
     public Link? Evaluator { get; init; }
@@ -55,9 +58,6 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
             _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
         };
     }
-
-    /// <summary>Whether neither pending calls nor promotions have changed the best candidate.</summary>
-    public bool HasUsualChoice(IReadOnlyList<RankedCandidate> candidates) => Offered[0] == Candidates[0] && HasOrder(candidates);
 
     /// <summary>A promotion in any election can reorder equal candidates, which must not void the verdicts of all the others.</summary>
     private bool DiffersOnlyInTies(ElectionState election, IReadOnlyList<RankedCandidate> candidates)

@@ -33,7 +33,6 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     private readonly PolicyBatches _batches = new(context);
 
     private PendingLoad _load = new();
-    private long _spreadPromotions;
     private TimeSpan _nextRound;
 
     /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
@@ -48,11 +47,6 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         var input = InputOf(state, election);
         if (_latest.TryGetValue(election.Name, out var evaluation) && IsCurrent(state, election, evaluation, input))
         {
-            if (evaluation is { SpreadsLoad: true, Verdict.Kind: PromotionVerdictKind.Promote } && !evaluation.HasUsualChoice(input))
-            {
-                _spreadPromotions++;
-            }
-
             return evaluation.Verdict is { Kind: PromotionVerdictKind.Promote } promote
                 ? ResolveChoice(state, election, evaluation, promote.Member ?? evaluation.Offered[0].Member)
                 : evaluation.Verdict;
@@ -168,9 +162,9 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     /// Concurrent promotions count as a change of order, even if together they restore it. The call may have failed only because theirs
     /// held all the connections.
     /// </summary>
-    private bool NeedsRetry(ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
+    private static bool NeedsRetry(ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
         evaluation is { IsRunning: false, Verdict.Kind: PromotionVerdictKind.RequireApproval }
-        && evaluation.SpreadPromotions < _spreadPromotions
+        && evaluation.EarlierPromotions < evaluation.Load.Promotions
         && election.Request is { Approvals.Count: 0 }
         && input.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < input.Count;
 
@@ -179,6 +173,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     {
         if (!evaluation.Candidates.Any(session => session.Member == choice && PromotionRules.IsRejected(election, session)))
         {
+            evaluation.Load.Promotions += evaluation.Candidates.Count(session => session.Member == choice);
             return PromotionVerdict.Promote(choice);
         }
 
@@ -250,12 +245,16 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         Forget(election.Name);
         if (_pending.Count == 0)
         {
-            // Drops the entries of members that have left.
             _load = new PendingLoad();
         }
 
-        // Once the policy has objected, it is offered the usual best candidate, whatever other calls are pending.
-        var spreadsLoad = election.Request is null && previous?.Verdict is null or { Kind: PromotionVerdictKind.Promote, Member: null };
+        // Pending calls must not affect an approved request, or hide the usual best candidate from a policy that did not promote.
+        var spreadsLoad = previous?.Verdict switch
+        {
+            null => election.Request is null,
+            { Kind: PromotionVerdictKind.Promote, Member: null } => election.Request is not { Approvals.Count: > 0 },
+            _ => false,
+        };
         var ranking = Ranking.Of(state, election, candidates, pending: spreadsLoad ? _load : null);
         var policy = election.Policy.Name;
         var isMissing = _missingPolicies.Contains(policy);
@@ -267,7 +266,8 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             Verdict = isRetry ? previous!.Verdict : wait,
             SpreadsLoad = spreadsLoad,
             Set = state.FindPartition(election.Name)?.Set,
-            SpreadPromotions = _spreadPromotions,
+            Load = _load,
+            EarlierPromotions = _load.Promotions,
 
             // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
             OpensNoRequest = wait is not null && election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote,
