@@ -16,7 +16,7 @@ internal sealed class LoopLeaderService(
     GuardedLoggerFactory loggers) : LeaderService
 {
     /// <summary>Not the threads that start services, so that a new term never waits behind the rounds of other elections.</summary>
-    private static readonly DedicatedThreads RoundThreads = new("Failover leader loop");
+    private static readonly DedicatedThreads RoundThreads = new("Failover leader loop") { Parallelism = Environment.ProcessorCount };
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
 

@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Failover.Storage;
 
 /// <summary>
-/// Runs code that may block outside the thread pool, which log entries and connections need. One thread serves all work that returns
-/// promptly. Work that blocks keeps its thread, and delays other work by only a few milliseconds. Thread-safe.
+/// Runs code that may block outside the thread pool, which log entries and connections need. By default, one thread serves all work that
+/// returns promptly. Work that blocks keeps its thread, and delays other work by only a few milliseconds. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Awaiting an instance moves the rest of the method to one of its threads, up to the next incomplete await. While no thread can be
@@ -30,6 +30,9 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
 
     /// <summary>Whether work never waits for other work. The callers must then limit their concurrency.</summary>
     public bool IsEager { get; init; }
+
+    /// <summary>How many threads share a lasting backlog of work that returns promptly.</summary>
+    public int Parallelism { get; init; } = 1;
 
     /// <summary>Starts a thread. Tests replace it to imitate a shortage.</summary>
     public Action<Thread> StartThread { get; init; } = static thread => thread.UnsafeStart();
@@ -197,6 +200,7 @@ internal sealed class DedicatedThreads(string name) : INotifyCompletion
                 }
 
                 var missing = _taken == taken && _idle == 0 ? Math.Min(Math.Min(_queue.Count, _workers), MaxAddedAtOnce) : 0;
+                missing = Math.Max(missing, _workers < Parallelism ? 1 : 0);
                 var added = 0;
                 while (added < missing && TryAddWorker())
                 {

@@ -11,6 +11,38 @@ public sealed class DedicatedThreadsTests
     public DedicatedThreadsTests() => _threads = new("test") { StartThread = StartUnlessShort };
 
     [Fact]
+    public async Task A_lasting_backlog_of_short_work_gets_the_configured_number_of_threads()
+    {
+        const int parallelism = 3;
+        var threads = new DedicatedThreads("backlog") { Parallelism = parallelism };
+        ConcurrentDictionary<int, bool> used = [];
+        var isOver = false;
+
+        for (var item = 0; item < 100; item++)
+        {
+            threads.Post(Repeat);
+        }
+
+        try
+        {
+            await Eventually.TrueAsync(() => used.Count >= parallelism);
+        }
+        finally
+        {
+            Volatile.Write(ref isOver, true);
+        }
+
+        void Repeat()
+        {
+            used[Environment.CurrentManagedThreadId] = true;
+            if (!Volatile.Read(ref isOver))
+            {
+                threads.Post(Repeat);
+            }
+        }
+    }
+
+    [Fact]
     public async Task All_work_starts_although_all_of_it_blocks()
     {
         const int count = 100;
