@@ -31,7 +31,7 @@ public sealed class RejectedChoiceTests
         var coordinator = Evaluating(Reject(WithOpenRequest(Own(RequestTimeoutAction.Promote))).Open("c", "b", "c"));
 
         Decide(coordinator, PromotionVerdict.Promote(choice));
-        Assert.Contains(Reason, Explain(coordinator).Summary, StringComparison.Ordinal);
+        Assert.Contains($"{Reason}; choose another candidate with 'failover promote'", Explain(coordinator).Summary, StringComparison.Ordinal);
         Decide(coordinator.Until(7_000), PromotionVerdict.RequireApproval("the policy 'own' failed: boom"));
         Assert.True(coordinator.Log.Election is { IsVacant: true, Request: null });
 

@@ -180,7 +180,10 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         // The timeout of a request would promote a candidate that neither the policy nor an operator has checked.
         var mustWait = election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
         var reason = $"its policy chose {choice}, which an operator has rejected";
-        Complete(evaluation, mustWait ? PromotionVerdict.Wait(reason) : PromotionVerdict.RequireApproval(reason));
+        var verdict = mustWait
+            ? PromotionVerdict.Wait($"{reason}; choose another candidate with 'failover promote'")
+            : PromotionVerdict.RequireApproval(reason);
+        Complete(evaluation, verdict);
         return GetOrRequest(state, election);
     }
 
