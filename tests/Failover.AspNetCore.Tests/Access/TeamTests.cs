@@ -55,6 +55,21 @@ public sealed class TeamTests : IAsyncLifetime
         Assert.DoesNotContain("more elections", body, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_team_sees_the_failing_key_source_of_its_own_group_only()
+    {
+        _host.Operations.Change(status => status with
+        {
+            Elections = [status.Elections[0] with { Name = "own~acme" }],
+            KeySourceProblems = [.. status.KeySourceProblems, status.KeySourceProblems[0] with { Group = "own" }],
+        });
+
+        var (_, body) = await AskAsync("GET", "/failover/status", $"{Teams.Orders};sees=own~acme");
+
+        var problem = Assert.Single(JsonElement.Parse(body).GetProperty("keySourceProblems").EnumerateArray());
+        Assert.Equal("own", problem.GetProperty("group").GetString());
+    }
+
     /// <summary>All routes of the table, so that the next one cannot be forgotten.</summary>
     [Fact]
     public async Task No_endpoint_reveals_a_hidden_election()

@@ -49,6 +49,16 @@ public sealed class MemberNamesTests
     }
 
     [Fact]
+    public void Another_voter_set_accepts_only_the_hosts_of_its_own_voters()
+    {
+        var next = _names.ForVoters(new Dictionary<string, EndPoint> { ["n4"] = new DnsEndPoint("shop4.example", 7101) });
+
+        Assert.NotNull(_names.FindProblem(Authority.Issue("shop4.example"), "n4"));
+        Assert.Null(next.FindProblem(Authority.Issue("shop4.example"), "n4"));
+        Assert.NotNull(next.FindProblem(Authority.Issue("shop1.example"), "n1"));
+    }
+
+    [Fact]
     public void A_future_voter_joins_with_its_own_certificate()
     {
         var own = Authority.Issue("failover://shop/n4");
