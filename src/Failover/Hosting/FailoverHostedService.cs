@@ -240,6 +240,8 @@ internal sealed class FailoverHostedService(
             return;
         }
 
+        shutdown.LogStopping();
+
         // Stop the driver first, so that this member is not promoted again while it releases its leaderships.
         runtime.Driver.Stop();
         await shutdown.RunAsync(

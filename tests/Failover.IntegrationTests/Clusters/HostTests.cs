@@ -108,6 +108,21 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
+    public async Task A_stop_is_logged_before_it_ends_the_leaderships_that_it_counts()
+    {
+        using var host = Build();
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        var leadership = await LeadAsync(host);
+        bool? isEarly = null;
+
+        // Gives the driver time to end the leadership too early.
+        _logs.When("to hand over first: 1.", () => isEarly = leadership.Token.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(200)));
+        await host.StopAsync(TestContext.Current.CancellationToken);
+
+        Assert.False(isEarly);
+    }
+
+    [Fact]
     public async Task Two_concurrent_stops_both_wait_until_the_host_has_stopped()
     {
         var isEarly = false;

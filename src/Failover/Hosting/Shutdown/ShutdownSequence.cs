@@ -22,6 +22,9 @@ internal sealed class ShutdownSequence(
         }
     }
 
+    /// <summary>Logs how many leaderships are held. This must precede the driver's stop, which ends them on another thread.</summary>
+    public void LogStopping() => logger.Stopping(elections.Elections.Count(election => election.IsLeader));
+
     /// <summary>Runs the sequence within its share of the host's shutdown timeout.</summary>
     /// <param name="stopDriverAsync">
     /// Stops the driver. Its argument indicates whether all leaderships were released. If not, a leader service is still running, and the
@@ -45,7 +48,6 @@ internal sealed class ShutdownSequence(
 
     private async Task<bool> ReleaseAsync(CancellationToken cancellationToken)
     {
-        logger.Stopping(elections.Elections.Count(election => election.IsLeader));
         var started = timeProvider.GetTimestamp();
         using var backgroundWorkTimer = timeProvider.CreateTimer(
             _ => supervisor.StopWaitingForBackgroundWork(), state: null, budget.BackgroundWork, Timeout.InfiniteTimeSpan);
