@@ -34,6 +34,7 @@ public sealed record CandidateReport
     public long Position { get; init; }
 
     /// <summary>The number of elections that the member leads; fewer is preferred.</summary>
+    /// <remarks>For a custom policy, this can include the vacancies that concurrent calls are expected to give the member.</remarks>
     public int Leaderships { get; init; }
 
     /// <summary>Whether the member is the coordinator. Other members are preferred.</summary>

@@ -29,7 +29,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                 session,
                 candidate.Priority,
                 tracker.PositionOf(election.Name, candidate.Member),
-                tracker.LeadershipsOf(candidate.Member))
+                tracker.LeadershipsOf(candidate.Member) + (pending?.Of(candidate.Member) ?? 0))
             {
                 ExpectedLoad = tracker.LeadershipsOf(candidate.Member) + tracker.ProposalsOf(candidate.Member) - ownProposal,
                 ExpectedLoadInSet = set is null
@@ -51,6 +51,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         .. Eligible.Select((candidate, index) => Describe(state, election, candidate.Session.Member, tracker) with
         {
             Rank = index + 1,
+            Leaderships = candidate.Leaderships,
             Excluded = election.PassedOver.FirstOrDefault(passed => passed.Session == candidate.Session)?.Reason,
         }),
         .. Excluded.Select(exclusion =>
@@ -87,11 +88,10 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         order = order != 0 ? order : left.LastFailedTerm.CompareTo(right.LastFailedTerm);
         order = order != 0 ? order : left.WasUnhealthyLeader.CompareTo(right.WasUnhealthyLeader);
         order = order != 0 ? order : LoadInSet(left.Session.Member).CompareTo(LoadInSet(right.Session.Member));
-        order = order != 0 ? order : Load(left).CompareTo(Load(right));
+        order = order != 0 ? order : left.Leaderships.CompareTo(right.Leaderships);
         order = order != 0 ? order : (left.Session.Member == coordinator).CompareTo(right.Session.Member == coordinator);
         return order != 0 ? order : string.CompareOrdinal(left.Session.Member, right.Session.Member);
 
         int LoadInSet(string member) => set is null ? 0 : tracker.PartitionsOf(set, member) + (pending?.Of(member, set) ?? 0);
-        int Load(RankedCandidate candidate) => candidate.Leaderships + (pending?.Of(candidate.Session.Member) ?? 0);
     }
 }

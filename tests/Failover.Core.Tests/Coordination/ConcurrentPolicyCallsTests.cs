@@ -35,6 +35,49 @@ public sealed class ConcurrentPolicyCallsTests
         Assert.Equal((16, 0), SharesOf(coordinator));
     }
 
+    [Theory]
+    [InlineData(4, 1, false)]
+    [InlineData(32, 5, false)]
+    [InlineData(32, 5, true)]
+    [InlineData(300, 70, false)]
+    public void A_policy_can_limit_the_leaderships_of_each_member(int partitions, int limit, bool waits)
+    {
+        var coordinator = CrashedWithPartitions(Own, partitions, "orders");
+        var full = waits ? PromotionVerdict.Wait("full") : PromotionVerdict.RequireApproval("full");
+
+        Run(coordinator, context => context.Evidence.Candidates[0].Leaderships < limit ? PromotionVerdict.Promote() : full);
+
+        Assert.Equal((limit, limit), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void No_request_opens_because_of_load_that_never_arises()
+    {
+        var coordinator = CrashedWithPartitions(Own, 10, "billing", "orders");
+
+        Run(coordinator, context => context.Election[0] == 'b' || context.Evidence.Candidates[0].Leaderships >= 5
+            ? PromotionVerdict.RequireApproval("check")
+            : PromotionVerdict.Promote());
+
+        Assert.Equal((5, 5), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void A_repeated_call_is_obsolete_after_promotions_that_together_restore_the_order()
+    {
+        var coordinator = CrashedWithPartitions(Own, 3, "orders");
+        var calls = TakeCalls(coordinator);
+        Decide(coordinator, calls[2], PromotionVerdict.RequireApproval("full"));
+        var repeat = Assert.Single(TakeCalls(coordinator.Until(250)));
+        Decide(coordinator, calls[0], PromotionVerdict.Promote());
+        Decide(coordinator, calls[1], PromotionVerdict.Promote());
+
+        Decide(coordinator, repeat, PromotionVerdict.Promote());
+
+        Assert.Equal((1, 1), SharesOf(coordinator));
+        Assert.Equal(1, Assert.Single(TakeCalls(coordinator)).Context.Evidence.Candidates[0].Leaderships);
+    }
+
     [Fact]
     public void Elections_that_stop_waiting_together_are_spread()
     {
@@ -199,6 +242,15 @@ public sealed class ConcurrentPolicyCallsTests
         }
 
         return calls;
+    }
+
+    /// <summary>Completes the running calls every 250 ms, for long enough to include the repeats of a <c>Wait</c>.</summary>
+    private static void Run(CoordinatorHarness coordinator, Func<PromotionContext, PromotionVerdict> policy)
+    {
+        for (var at = 0; at <= 12_000; at += 250)
+        {
+            TakeCalls(coordinator.Until(at)).ForEach(call => Decide(coordinator, call, policy(call.Context)));
+        }
     }
 
     private static void Approve(CoordinatorHarness coordinator, PromotionRequest request) => coordinator.Execute(

@@ -15,6 +15,9 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
     /// <summary>Whether the call counts as load, and its order includes that of other calls. Only then may all of them promote.</summary>
     public bool SpreadsLoad { get; init; }
 
+    /// <summary>Whether other calls added to the leaderships that this call was given.</summary>
+    public bool SeesPendingLoad { get; init; }
+
     /// <summary>The election's partition set, or null.</summary>
     public string? Set { get; init; }
 
@@ -51,10 +54,13 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
 
         return Verdict switch
         {
-            // The next coordinator could not reproduce an order that pending calls changed, and another reason would void the approvals.
-            { Kind: PromotionVerdictKind.RequireApproval } => HasOrder(candidates) && (!SpreadsLoad || Offered.SequenceEqual(Candidates)),
+            // The next coordinator could not reproduce the load of pending calls, and another reason would void the approvals.
+            { Kind: PromotionVerdictKind.RequireApproval } => HasOrder(candidates) && !SeesPendingLoad,
             { Kind: PromotionVerdictKind.Wait } => HasOrder(candidates) || DiffersOnlyInTies(election, candidates),
             { Member: null } when SpreadsLoad => DiffersOnlyInTies(election, candidates),
+
+            // This call did not count the others as load, and their promotions may together have restored the order.
+            { Member: null } when EarlierPromotions < Load.Promotions => false,
             _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
         };
     }

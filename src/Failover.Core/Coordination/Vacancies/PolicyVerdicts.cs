@@ -268,6 +268,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             Evaluator = isMissing ? FindEvaluator(input) : null,
             Verdict = isRetry ? previous!.Verdict : wait,
             SpreadsLoad = spreadsLoad,
+            SeesPendingLoad = spreadsLoad && input.Any(candidate => _load.Of(candidate.Session.Member) > 0),
             Set = state.FindPartition(election.Name)?.Set,
             Load = _load,
             EarlierPromotions = _load.Promotions,
