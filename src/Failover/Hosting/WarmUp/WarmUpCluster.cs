@@ -49,7 +49,8 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         await Task.Delay(UntilWatched, TimeProvider.System, cancellationToken).ConfigureAwait(false);
 
         // Also crash a voter, because a real leader may be one, and its Raft streams then end with it.
-        var voter = Voters.First(address => MemberAt(address).Coordinator is { } coordinator && coordinator != NameOf(address));
+        // On a busy machine, the voters may have no coordinator at this moment.
+        var voter = Voters.First(address => MemberAt(address).Coordinator != NameOf(address));
         await Task.WhenAll(CrashAsync(crashing), CrashAsync(voter)).ConfigureAwait(false);
 
         var stopping = await _leaders.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
