@@ -240,6 +240,7 @@ internal sealed class FailoverHostedService(
             return;
         }
 
+        runtime.Driver.LogEarlierChanges();
         shutdown.LogStopping();
 
         // Stop the driver first, so that this member is not promoted again while it releases its leaderships.
