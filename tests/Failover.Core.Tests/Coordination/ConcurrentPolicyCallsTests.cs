@@ -79,6 +79,17 @@ public sealed class ConcurrentPolicyCallsTests
     }
 
     [Fact]
+    public void With_a_single_standby_a_promotion_voids_no_repeated_call()
+    {
+        var coordinator = CrashedWithPartitions(Own, 32, "orders");
+        coordinator.Execute(new OperatorCommand.DrainMember("c", By("drain")));
+        Run(coordinator, 0, 4_000, (_, _) => PromotionVerdict.Wait("the database is down"));
+
+        Assert.Equal(32, Run(coordinator, 4_000, 9_000, (_, _) => PromotionVerdict.Promote()).Count);
+        Assert.Equal((32, 0), SharesOf(coordinator));
+    }
+
+    [Fact]
     public void Elections_that_stop_waiting_together_are_spread()
     {
         var coordinator = CrashedWithPartitions(Own, 32, "orders");

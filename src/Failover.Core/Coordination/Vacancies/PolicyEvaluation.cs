@@ -59,11 +59,20 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
             { Kind: PromotionVerdictKind.Wait } => HasOrder(candidates) || DiffersOnlyInTies(election, candidates),
             { Member: null } when SpreadsLoad => DiffersOnlyInTies(election, candidates),
 
-            // This call did not count the others as load, and their promotions may together have restored the order.
-            { Member: null } when EarlierPromotions < Load.Promotions => false,
+            // This call did not count the others as load. A replacement would lose the protection of OpensNoRequest.
+            { Member: null } when !OpensNoRequest && MayHaveBeenReordered(election, candidates) => false,
             _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
         };
     }
+
+    /// <summary>
+    /// Concurrent promotions count as a change of order among equal candidates, even if together they restore it. They never affect a
+    /// request that has approvals.
+    /// </summary>
+    public bool MayHaveBeenReordered(ElectionState election, IReadOnlyList<RankedCandidate> candidates) =>
+        EarlierPromotions < Load.Promotions
+        && election.Request is not { Approvals.Count: > 0 }
+        && candidates.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < candidates.Count;
 
     /// <summary>A promotion in any election can reorder equal candidates, which must not void the verdicts of all the others.</summary>
     private bool DiffersOnlyInTies(ElectionState election, IReadOnlyList<RankedCandidate> candidates)

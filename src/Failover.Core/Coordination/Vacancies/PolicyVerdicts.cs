@@ -158,15 +158,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             || PromotionRules.InOrder(election, Ranking.Of(state, election, candidates))[0].IsStarved;
     }
 
-    /// <summary>
-    /// Concurrent promotions count as a change of order, even if together they restore it. The call may have failed only because theirs
-    /// held all the connections.
-    /// </summary>
+    /// <summary>The call may have failed only because the concurrent calls that promoted held all the connections.</summary>
     private static bool NeedsRetry(ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
         evaluation is { IsRunning: false, Verdict.Kind: PromotionVerdictKind.RequireApproval }
-        && evaluation.EarlierPromotions < evaluation.Load.Promotions
-        && election.Request is { Approvals.Count: 0 }
-        && input.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < input.Count;
+        && election.Request is not null
+        && evaluation.MayHaveBeenReordered(election, input);
 
     /// <summary>Returns the verdict that promotes the policy's choice, or replaces it if an operator has rejected that session.</summary>
     private PromotionVerdict? ResolveChoice(ClusterState state, ElectionState election, PolicyEvaluation evaluation, string choice)
