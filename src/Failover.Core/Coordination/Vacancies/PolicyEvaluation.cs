@@ -59,7 +59,8 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
             { Kind: PromotionVerdictKind.Wait } => HasOrder(candidates) || DiffersOnlyInTies(election, candidates),
             { Member: null } when SpreadsLoad => DiffersOnlyInTies(election, candidates),
 
-            // This call did not count the others as load. A replacement would lose the protection of OpensNoRequest.
+            // This call did not count the others as load, so their promotions void it. A call that must open no request is exempt,
+            // because its replacement could open one.
             { Member: null } when !OpensNoRequest && MayHaveBeenReordered(election, candidates) => false,
             _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
         };
