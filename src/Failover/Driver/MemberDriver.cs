@@ -126,12 +126,15 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     /// <summary>Passes on the application's joins and leaves from now on. Call it once the start can no longer fail.</summary>
     public void AcceptCandidacies() => _context.Candidacies.Open(_notifier);
 
-    /// <summary>Logs the changes that are waiting, so that they do not appear to be part of the shutdown that follows.</summary>
-    public void LogEarlierChanges() => _context.Changes.Flush();
-
     /// <summary>Starts to release every leadership and to end the session.</summary>
     public void Stop()
     {
+        if (!_context.IsStopping)
+        {
+            // Otherwise earlier changes would appear to be part of the shutdown.
+            _context.Changes.Flush();
+        }
+
         _context.IsStopping = true;
         _context.Calls.BeginShutdown();
     }

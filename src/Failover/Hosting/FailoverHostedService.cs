@@ -240,11 +240,8 @@ internal sealed class FailoverHostedService(
             return;
         }
 
-        runtime.Driver.LogEarlierChanges();
-        shutdown.LogStopping();
-
         // Stop the driver first, so that this member is not promoted again while it releases its leaderships.
-        runtime.Driver.Stop();
+        shutdown.Begin(runtime.Driver.Stop);
         await shutdown.RunAsync(
             async (isReleased, timeout) =>
             {

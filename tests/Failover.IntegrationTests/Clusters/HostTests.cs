@@ -95,7 +95,9 @@ public sealed class HostTests : IDisposable
 
             await host.StopAsync(TestContext.Current.CancellationToken);
             Assert.Empty(_logs.Warnings);
-            Assert.Equal([1400, 1001], TakeEvents());
+
+            // Different threads log these events, and the release must not wait for a logger.
+            Assert.Equal([1001, 1400], TakeEvents().Order());
         }
 
         // Event 1407 depends on the platform that runs the test.
@@ -108,18 +110,17 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_stop_is_logged_before_it_ends_the_leaderships_that_it_counts()
+    public async Task A_stop_counts_and_ends_the_leaderships_even_if_its_logger_blocks()
     {
         using var host = Build();
         await host.StartAsync(TestContext.Current.CancellationToken);
         var leadership = await LeadAsync(host);
-        bool? isEarly = null;
+        var hasEnded = false;
 
-        // Gives the driver time to end the leadership too early.
-        _logs.When("to hand over first: 1.", () => isEarly = leadership.Token.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(200)));
+        _logs.When("to hand over first: 1.", () => hasEnded = leadership.Token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20)));
         await host.StopAsync(TestContext.Current.CancellationToken);
 
-        Assert.False(isEarly);
+        Assert.True(hasEnded);
     }
 
     [Fact]

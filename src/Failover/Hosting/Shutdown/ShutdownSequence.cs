@@ -22,8 +22,15 @@ internal sealed class ShutdownSequence(
         }
     }
 
-    /// <summary>Logs how many leaderships are held. This must precede the driver's stop, which ends them on another thread.</summary>
-    public void LogStopping() => logger.Stopping(elections.Elections.Count(election => election.IsLeader));
+    /// <summary>Calls <paramref name="beginRelease"/>, which ends the leaderships on another thread, and logs how many were held.</summary>
+    public void Begin(Action beginRelease)
+    {
+        var held = elections.Elections.Count(election => election.IsLeader);
+        beginRelease();
+
+        // Log last, because a logger that blocks must not leave a stopping member with its leaderships.
+        logger.Stopping(held);
+    }
 
     /// <summary>Runs the sequence within its share of the host's shutdown timeout.</summary>
     /// <param name="stopDriverAsync">
