@@ -9,6 +9,9 @@ public sealed class ConcurrentPolicyCallsTests
     private static readonly PromotionPolicy Own = new() { Name = "own", Approvals = 2 };
     private static readonly PromotionVerdict NoConnection = PromotionVerdict.RequireApproval("the policy 'own' failed: no connection");
 
+    private static readonly PromotionPolicy PromotesOnTimeout =
+        new() { Name = "own", RequestTimeoutMs = 60_000, OnRequestTimeout = RequestTimeoutAction.Promote };
+
     [Theory]
     [InlineData(3)]
     [InlineData(16)]
@@ -60,6 +63,28 @@ public sealed class ConcurrentPolicyCallsTests
             : PromotionVerdict.Promote());
 
         Assert.Equal((5, 5), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void If_a_timeout_promotes_pending_load_does_not_keep_a_request_from_opening()
+    {
+        var coordinator = CrashedWithPartitions(PromotesOnTimeout, 32, "orders");
+
+        Run(coordinator, context => context.Evidence.Candidates[0] is { Member: "b", Leaderships: < 10 }
+            ? PromotionVerdict.RequireApproval("check")
+            : PromotionVerdict.Wait("it lags or is full"));
+
+        Assert.Equal(32, coordinator.Log.State.Elections.Values.Count(election => election.Request is not null));
+    }
+
+    [Fact]
+    public void If_a_timeout_promotes_the_vacancies_are_still_spread()
+    {
+        var coordinator = CrashedWithPartitions(PromotesOnTimeout, 32, "orders");
+
+        Run(coordinator, _ => PromotionVerdict.Promote());
+
+        Assert.Equal((16, 16), SharesOf(coordinator));
     }
 
     [Fact]

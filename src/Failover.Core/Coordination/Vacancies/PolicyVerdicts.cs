@@ -247,8 +247,11 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             _load = new PendingLoad();
         }
 
+        // If the timeout of a request promotes, a Wait that pending load has caused could never be followed by a request.
+        var timeoutPromotes = election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
+
         // Pending calls must not affect an approved request, or hide the usual best candidate from a policy that did not promote.
-        var spreadsLoad = previous?.Verdict switch
+        var spreadsLoad = !timeoutPromotes && previous?.Verdict switch
         {
             null => election.Request is null,
             { Kind: PromotionVerdictKind.Promote, Member: null } => election.Request is not { Approvals.Count: > 0 },
@@ -270,7 +273,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             EarlierPromotions = _load.Promotions,
 
             // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
-            OpensNoRequest = wait is not null && election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote,
+            OpensNoRequest = wait is not null && timeoutPromotes,
         };
         _load.Add(evaluation.Offered[0].Member, evaluation.Set, spreadsLoad ? 1 : 0);
         _latest[election.Name] = evaluation;
