@@ -2,7 +2,7 @@ namespace Failover.Cli.Commands;
 
 internal sealed class RejectCommand() : DecisionCommand(
     "reject",
-    "Rejects a promotion request. Its candidate is not proposed again during this vacancy.",
+    "Rejects a promotion request. Its candidate is not proposed again during this vacancy, unless it restarts.",
     ReasonRule.Required,
     new Example("reject dispatcher --reason 'n2 is about to be replaced'", "Shows the evidence, and asks for confirmation."),
     new Example("reject dispatcher --request 7 --revision 2 --reason 'wait for n1' --yes", "Rejects that revision only."))
