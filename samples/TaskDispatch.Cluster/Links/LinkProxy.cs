@@ -14,6 +14,8 @@ public sealed class LinkProxy : IDisposable
 {
     private const int Backlog = 512;
 
+    private static readonly TimeSpan BindTimeout = TimeSpan.FromSeconds(10);
+
     private readonly ReservedPort _port = new();
     private readonly ConcurrentDictionary<ProxiedConnection, byte> _connections = new();
     private readonly Lock _lock = new();
@@ -44,7 +46,7 @@ public sealed class LinkProxy : IDisposable
         {
             _listener?.Dispose();
             _listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-            _listener.Bind(new IPEndPoint(IPAddress.Loopback, Port));
+            Bind(_listener);
             _listener.Listen(Backlog);
             _ = AcceptAsync(_listener);
             return ++_generation;
@@ -77,6 +79,29 @@ public sealed class LinkProxy : IDisposable
     {
         Close(_generation);
         _port.Dispose();
+    }
+
+    /// <summary>
+    /// Waits briefly if the port is in use. On Unix, a process that another thread is starting keeps the previous listener open between
+    /// its fork and its exec.
+    /// </summary>
+    private void Bind(Socket listener)
+    {
+        var started = TimeProvider.System.GetTimestamp();
+        var backoff = new SpinWait();
+        while (true)
+        {
+            try
+            {
+                listener.Bind(new IPEndPoint(IPAddress.Loopback, Port));
+                return;
+            }
+            catch (SocketException error) when (
+                error.SocketErrorCode == SocketError.AddressAlreadyInUse && TimeProvider.System.GetElapsedTime(started) < BindTimeout)
+            {
+                backoff.SpinOnce();
+            }
+        }
     }
 
     private async Task AcceptAsync(Socket listener)
