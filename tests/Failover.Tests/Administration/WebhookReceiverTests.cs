@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -28,6 +30,62 @@ public sealed class WebhookReceiverTests
         var basic = Convert.ToBase64String(Encoding.UTF8.GetBytes("ops:s@cret"));
         Assert.Contains($"Authorization: Basic {basic}", await server.NextAsync(), StringComparison.Ordinal);
         Assert.Equal($"The webhook at {server.Authority}", webhook.Name);
+    }
+
+    [Fact]
+    public async Task No_span_contains_the_path_or_query_of_the_address()
+    {
+        var secret = Guid.NewGuid().ToString();
+        ConcurrentQueue<Activity> spans = [];
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name.Contains("System.Net", StringComparison.Ordinal),
+            Sample = (ref _) => ActivitySamplingResult.AllDataAndRecorded,
+            ActivityStopped = spans.Enqueue,
+        };
+        ActivitySource.AddActivityListener(listener);
+        await using var server = new CannedServer(null, Taken, Taken);
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook/{secret}?key={secret}"));
+        using var application = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var ownAddress = new Uri($"http://{server.Authority}/own");
+
+        Assert.Null(await webhook.CheckAsync(Cancelled));
+        Assert.Null(await webhook.SendAsync(Alert, Cancelled));
+        using var response = await application.GetAsync(ownAddress, Cancelled);
+
+        string[] tags = [.. spans.SelectMany(span => span.TagObjects).Select(tag => $"{tag.Value}")];
+        Assert.Contains(ownAddress.AbsoluteUri, tags);
+        Assert.DoesNotContain(tags, tag => tag.Contains(secret, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("/hook/abc", "Cannot POST /hook/abc", "Cannot POST (hidden)")]
+    [InlineData("/hook?key=abc", "Route POST:/hook?key=abc not found", "Route POST:(hidden)(hidden) not found")]
+    [InlineData("/hook/a%40b", "No route for /hook/a@b", "No route for (hidden)")]
+    [InlineData("/hook/made-up-secret", @"No route for \/hook\/made-up-secret", @"No route for \/hook\/(hidden)")]
+    [InlineData("/hook?v=1&key=made-up-secret", "The key made-up-secret has expired", "The key (hidden) has expired")]
+    [InlineData("/api/webhooks/1", "This api has no webhooks", "This api has no webhooks")]
+    [InlineData("/", "Send application/json", "Send application/json")]
+    public async Task A_quoted_response_omits_the_path_and_query_of_the_address(string pathAndQuery, string body, string quote)
+    {
+        await using var server = new CannedServer(null, NotFound(body));
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}{pathAndQuery}"));
+
+        var problem = await webhook.SendAsync(Alert, Cancelled);
+
+        Assert.Equal($"it returned HTTP 404 ({quote})", problem!.Text);
+    }
+
+    [Fact]
+    public async Task A_truncated_response_does_not_end_with_part_of_the_path()
+    {
+        var padding = new string('x', AlertProblem.MaxQuote - "(hidden)".Length);
+        await using var server = new CannedServer(null, NotFound($"{padding}/made-up-secret was not found"));
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/made-up-secret"));
+
+        var problem = await webhook.SendAsync(Alert, Cancelled);
+
+        Assert.Equal($"it returned HTTP 404 ({padding}(hidden))", problem!.Text);
     }
 
     [Theory]
@@ -120,4 +178,6 @@ public sealed class WebhookReceiverTests
         // Google rejects unknown fields.
         Assert.Equal(address.Contains("google", StringComparison.Ordinal), body.RootElement.EnumerateObject().Count() == 1);
     }
+
+    private static string NotFound(string body) => $"404 Not Found\r\nContent-Length: {body.Length}\r\n\r\n{body}";
 }

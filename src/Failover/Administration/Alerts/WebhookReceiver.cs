@@ -9,6 +9,12 @@ namespace Failover.Administration;
 /// <summary>Posts alerts to a URL as JSON.</summary>
 internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
 {
+    /// <summary>Exceeds what is quoted, because a secret that is cut off would not be recognized.</summary>
+    private const int MaxResponseBytes = 4_096;
+
+    /// <summary>A shorter path segment or query value is usually a word, such as "webhooks", that an explanation may also use.</summary>
+    private const int MinTokenLength = 12;
+
     private static readonly HttpRequestOptionsKey<bool> OnlyConnects = new("Failover.OnlyConnects");
 
     private readonly Uri _address;
@@ -23,6 +29,8 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         _proxy = address.IsLoopback || HttpClient.DefaultProxy.IsBypassed(address) ? null : HttpClient.DefaultProxy.GetProxy(address);
         _client = new HttpClient(new SocketsHttpHandler
         {
+            // Without a propagator, the handler creates no span. A span would export the URL, whose path is often the credential.
+            ActivityHeadersPropagator = null,
             AllowAutoRedirect = false,
             UseProxy = _proxy is not null,
             SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads },
@@ -78,7 +86,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    private static async Task<AlertProblem> DescribeAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    private async Task<AlertProblem> DescribeAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var status = response.StatusCode;
         var advice = status switch
@@ -104,7 +112,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
     private static string DescribeLocation(HttpResponseMessage response) =>
         response.Headers.Location is { IsAbsoluteUri: true } other ? $" at {other.Authority}" : "";
 
-    private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    private async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         if (response.Content.Headers.ContentType?.MediaType == "text/html")
         {
@@ -112,20 +120,34 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         }
 
         // The response body usually explains the rejection.
-        var start = new byte[AlertProblem.MaxQuote];
+        var start = new byte[MaxResponseBytes];
         try
         {
             var stream = await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
             await using var streamDisposal = stream.ConfigureAwait(false);
             var count = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken)
                 .ConfigureAwait(false);
-            var text = AlertProblem.Quote(Encoding.UTF8.GetString(start, 0, count));
+            var text = AlertProblem.Quote(HideAddress(Encoding.UTF8.GetString(start, 0, count)));
             return text.Length == 0 ? "" : $" ({text})";
         }
         catch (Exception error) when (error is IOException or HttpRequestException)
         {
             return "";
         }
+    }
+
+    /// <summary>Masks the URL's path and query, which many servers repeat in an error response, and the tokens in them.</summary>
+    private string HideAddress(string text)
+    {
+        var tokens = _address.PathAndQuery.Split('/', '?', '&', '=').Where(part => part.Length >= MinTokenLength);
+        string[] secrets = [_address.AbsolutePath, _address.Query, .. tokens];
+        foreach (var secret in secrets.Where(secret => secret.Length > 1))
+        {
+            text = text.Replace(secret, "(hidden)", StringComparison.Ordinal)
+                .Replace(Uri.UnescapeDataString(secret), "(hidden)", StringComparison.Ordinal);
+        }
+
+        return text;
     }
 
     private string Describe(HttpRequestException error)
