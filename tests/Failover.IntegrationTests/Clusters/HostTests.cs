@@ -80,13 +80,17 @@ public sealed class HostTests : IDisposable
         Assert.Empty(_logs.Warnings);
     }
 
-    /// <summary>The README's program has one election, one leader service and no settings.</summary>
+    /// <summary>The README's program has one election with a progress timeout, one leader loop and no settings.</summary>
     [Fact]
     public async Task The_program_of_the_README_logs_four_events_when_it_starts_and_two_when_it_stops()
     {
         for (var term = 1; term <= 2; term++)
         {
-            using var host = Build(environment: Environments.Production);
+            var builder = CreateBuilder(Environments.Production);
+            builder.Services.AddFailover()
+                .AddElection("jobs", election => election.ProgressTimeout = TimeSpan.FromMinutes(1))
+                .AddLeaderLoop<Round>("jobs", TimeSpan.FromSeconds(1));
+            using var host = builder.Build();
             await host.StartAsync(TestContext.Current.CancellationToken);
             await _runs.StartedAsync();
             await _logs.WaitForAsync(1000, $"term {term}");
@@ -252,15 +256,21 @@ public sealed class HostTests : IDisposable
     private static Task<Leadership> LeadAsync(IHost host) => host.Services.GetRequiredService<ILeaderElection>()
         .WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync();
 
-    private IHost Build(Action<IServiceCollection>? configure = null, string environment = "Development")
+    private IHost Build(Action<IServiceCollection>? configure = null)
+    {
+        var builder = CreateBuilder(Environments.Development);
+        builder.Services.AddFailover().AddElection("jobs").AddLeaderService<Job>("jobs");
+        configure?.Invoke(builder.Services);
+        return builder.Build();
+    }
+
+    private HostApplicationBuilder CreateBuilder(string environment)
     {
         var builder = Host.CreateApplicationBuilder(
             new HostApplicationBuilderSettings { ApplicationName = _application, EnvironmentName = environment });
         builder.Logging.ClearProviders().SetMinimumLevel(LogLevel.Debug).AddProvider(_logs);
         builder.Services.AddSingleton(_runs);
-        builder.Services.AddFailover().AddElection("jobs").AddLeaderService<Job>("jobs");
-        configure?.Invoke(builder.Services);
-        return builder.Build();
+        return builder;
     }
 
     /// <summary>How many leader services run.</summary>
@@ -296,6 +306,16 @@ public sealed class HostTests : IDisposable
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await Task.Delay(runs.Ending, TimeProvider.System, CancellationToken.None);
             runs.End();
+        }
+    }
+
+    private sealed class Round(Runs runs) : ILeaderRound
+    {
+        public Task RunAsync(Leadership leadership, CancellationToken lost)
+        {
+            runs.Begin();
+            runs.End();
+            return Task.CompletedTask;
         }
     }
 
