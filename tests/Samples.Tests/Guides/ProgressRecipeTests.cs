@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Failover;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
@@ -9,14 +10,6 @@ namespace Samples.Tests.Guides;
 public sealed class ProgressRecipeTests
 {
     private const int MissedDeadline = 1215;
-
-    private const string TestIndex =
-        """
-        sealed class TestIndex(TaskCompletionSource hang) : ISearchIndex
-        {
-            public Task UpdateAsync(CancellationToken stopping) => Task.Delay(hang.Task.IsCompleted ? Timeout.Infinite : 0, stopping);
-        }
-        """;
 
     // In term 1, the first connection has only keep-alives, the second has a price, and all further ones are closed at once.
     private const string TestPrices =
@@ -61,12 +54,14 @@ public sealed class ProgressRecipeTests
     public async Task A_hosted_service_that_injects_the_leadership_moves_when_it_hangs()
     {
         var hang = new TaskCompletionSource();
-        var recipe = new DocsPage("docs/guides/hosted-services.md", edit: code => code + TestIndex).LoadApplication("class Indexer");
-        var example = recipe.Method.Module;
-        await using var cluster = new RecipeCluster(ExistingApplication.With(recipe), services => services
-            .AddSingleton(hang)
-            .AddScoped(example.GetType("ISearchIndex")!, example.GetType("TestIndex")!)
-            .PostConfigure<FailoverOptions>(options => ShortenTimeout(options.Elections["indexing"])));
+        await using var cluster = new RecipeCluster(ExistingApplication.With(builder =>
+        {
+            builder.Services.AddSingleton(hang);
+            builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
+                .AddElection("indexing", election => election.ProgressTimeout = TimeSpan.FromSeconds(10))
+                .AddLeaderHostedService<Indexer>("indexing");
+            return builder.Build();
+        }));
         await cluster.StartAsync();
         await AssertTermOutlastsTimeoutAsync(cluster);
 
@@ -110,5 +105,20 @@ public sealed class ProgressRecipeTests
         await cluster.Leader.Log.WaitForAsync(MissedDeadline);
         Assert.Equal(2, next.Term);
         Assert.True(cluster.Leader.GetElection(ExistingApplication.Election).IsLeader);
+    }
+
+    /// <summary>Reports progress as the guide to hosted services describes, until <paramref name="hang"/> completes.</summary>
+    private sealed class Indexer(TaskCompletionSource hang, Leadership leadership) : BackgroundService
+    {
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            while (!hang.Task.IsCompleted)
+            {
+                leadership.ReportProgress();
+                await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, stoppingToken);
+            }
+
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
+        }
     }
 }
