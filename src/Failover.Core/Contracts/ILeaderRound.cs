@@ -6,8 +6,9 @@ namespace Failover;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Let exceptions propagate, and add no retries, because the loop retries the round and reports a lasting failure. A round that returns
-/// counts as progress, so return from an empty round only if the server responded.
+/// Let exceptions propagate, because the loop retries the round and reports a lasting failure. Retries inside the round delay that report,
+/// so keep <c>ProgressTimeout</c> above them. A round that returns counts as progress, so return from an empty round only if the server
+/// responded.
 /// </para>
 /// <para>
 /// Only a completed round ends a series of failures. With a backlog, work for about one interval and return; the next round then starts at

@@ -12,4 +12,21 @@ public sealed class LeaderLoopOptions
     /// <see cref="ElectionOptions.ProgressTimeout"/> keeps running during the retries, so it should be longer than this period.
     /// </remarks>
     public TimeSpan RetryPeriod { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// How many rounds of this loop may run at once in this process, across its keys or partitions. The others wait in the order in which
+    /// they became due. Default: null, for no limit. At least 1.
+    /// </summary>
+    /// <remarks>
+    /// <para>
+    /// A limit requires an <see cref="ElectionOptions.ProgressTimeout"/>, because a few hung rounds would otherwise stop every key
+    /// silently. Waiting counts toward that timeout only after the running rounds have gone a whole timeout without a completion or a
+    /// report. A <see cref="LeaderService"/> of the same election must report its own progress meanwhile.
+    /// </para>
+    /// <para>
+    /// A round keeps its slot until it ends, even if it ignores its token, but the delay before a retry holds none. The interval counts
+    /// from the round's real start. <see cref="RetryPeriod"/> includes the waiting, and a retry that is waiting when it ends still runs.
+    /// </para>
+    /// </remarks>
+    public int? MaxConcurrency { get; set; }
 }

@@ -1,10 +1,10 @@
 namespace Failover.Configuration;
 
 /// <summary>The settings of one registration of an <see cref="ILeaderRound"/>.</summary>
-internal sealed record LoopSettings(TimeSpan Interval, TimeSpan RetryPeriod)
+internal sealed record LoopSettings(TimeSpan Interval, TimeSpan RetryPeriod, int? MaxConcurrency)
 {
     /// <summary>Validates the arguments of a call of <c>AddLeaderLoop</c>.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">A time is invalid.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A time or the limit is invalid.</exception>
     public static LoopSettings Create(string call, TimeSpan interval, Action<LeaderLoopOptions>? configure)
     {
         if (interval < TimeSpan.FromMilliseconds(1))
@@ -22,7 +22,8 @@ internal sealed record LoopSettings(TimeSpan Interval, TimeSpan RetryPeriod)
                 nameof(interval),
                 interval,
                 $"{call}: the interval must be from 1 ms to 1 hour. Every term starts a round, so the work would also run after each " +
-                "deployment. For work that runs less often, see \"Scheduled jobs\" in docs/guides/scheduled-jobs.md.");
+                "deployment. If running more often is harmless, use one hour. Otherwise, see \"Scheduled jobs\" in " +
+                "docs/guides/scheduled-jobs.md.");
         }
 
         var options = new LeaderLoopOptions();
@@ -35,6 +36,12 @@ internal sealed record LoopSettings(TimeSpan Interval, TimeSpan RetryPeriod)
                 $"{call}: RetryPeriod must be from zero, for no retries, to 1 day. Remove the setting to use the default of 30 s.");
         }
 
-        return new LoopSettings(interval, options.RetryPeriod);
+        if (options.MaxConcurrency < 1)
+        {
+            throw new ArgumentOutOfRangeException(
+                nameof(configure), options.MaxConcurrency, $"{call}: MaxConcurrency must be at least 1. Remove the setting for no limit.");
+        }
+
+        return new LoopSettings(interval, options.RetryPeriod, options.MaxConcurrency);
     }
 }

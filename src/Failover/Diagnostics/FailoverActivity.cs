@@ -3,12 +3,18 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Failover.Diagnostics;
 
-/// <summary>The activity source <c>Failover</c>, with one span per operation that a caller waits for.</summary>
+/// <summary>
+/// The activity source <c>Failover</c>, with one span per operation that a caller waits for, and the source of the rounds' spans.
+/// </summary>
 internal static class FailoverActivity
 {
     public const string SourceName = "Failover";
 
+    /// <summary>A separate source, because a sampler that drops <c>failover.*</c> would also drop the spans inside rounds.</summary>
+    public const string RoundSourceName = "Failover.Rounds";
+
     private static readonly ActivitySource? Source = GuardedActivity.CreateSource(SourceName);
+    private static readonly ActivitySource? RoundSource = GuardedActivity.CreateSource(RoundSourceName);
     private static readonly AsyncLocal<bool> IsSuppressed = new();
 
     /// <summary>Starts a span for an operation such as <c>hand_over</c>, or returns null if there is no listener.</summary>
@@ -21,6 +27,22 @@ internal static class FailoverActivity
             activity?.SetTag("failover.term", value);
         }
 
+        return activity;
+    }
+
+    /// <summary>Starts the span of one attempt of a round, or returns null if there is no listener.</summary>
+    /// <inheritdoc cref="GuardedActivity.StartRoot" path="/remarks"/>
+    public static GuardedActivity? StartRound(string election, long term, string round)
+    {
+        if (RoundSource is null || !RoundSource.HasListeners() || IsSuppressed.Value)
+        {
+            return null;
+        }
+
+        var activity = GuardedActivity.StartRoot(RoundSource, "failover.round");
+        activity?.SetTag("failover.election", election);
+        activity?.SetTag("failover.term", term);
+        activity?.SetTag("failover.round", round);
         return activity;
     }
 

@@ -18,6 +18,9 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>Covers everything from a confirmed crash to a one-minute approval. The first default bucket would end at 5 s.</summary>
     private static readonly double[] VacancyBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
+    /// <summary>Covers everything from an empty query to the longest interval.</summary>
+    private static readonly double[] RoundBuckets = [.. VacancyBuckets, 120, 300, 900, 1800, 3600];
+
     private readonly KeyValuePair<string, object?> _cluster;
     private readonly Func<TimeSpan?> _leaseRemaining;
     private readonly Func<ClusterState>? _state;
@@ -33,6 +36,8 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly GuardedMeter.Recorder<long> _handlerErrors;
     private readonly GuardedMeter.Recorder<long> _serviceFailures;
     private readonly GuardedMeter.Recorder<int> _stuckServices;
+    private readonly GuardedMeter.Recorder<double> _roundDuration;
+    private readonly GuardedMeter.Recorder<long> _lastCompletedRound;
     private readonly ConcurrentDictionary<string, bool> _isKeySourceFailing = [];
     private readonly GuardedMeter.Recorder<long> _requests;
     private readonly GuardedMeter.Recorder<long> _refusedRaftTerms;
@@ -79,6 +84,12 @@ internal sealed class FailoverMetrics : IDisposable
         _handlerErrors = _meter.CreateCounter<long>("failover.handler.errors", "{error}", "Leadership handlers that threw.");
         _serviceFailures = _meter.CreateCounter<long>("failover.service.failures", "{failure}", "Failures of leader services.");
         _stuckServices = _meter.CreateUpDownCounter<int>("failover.service.stuck", "{service}", "Leader services that do not stop.");
+        _roundDuration = _meter.CreateHistogram(
+            "failover.round.duration",
+            "s",
+            "Duration of each attempt of a loop's round, by result.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = RoundBuckets });
+        _lastCompletedRound = _meter.CreateGauge<long>("failover.round.last_completed", "s", "Unix time of a loop's last completed round.");
         _meter.CreateObservableGauge(
             "failover.key_source.failing", ObserveKeySources, "{source}", "Whether the latest read of a group's keys failed.");
         _requests = _meter.CreateCounter<long>("failover.requests", "{request}", "Promotion requests that were opened or escalated.");
@@ -195,6 +206,24 @@ internal sealed class FailoverMetrics : IDisposable
 
     public void ServiceFailed(string election) => _serviceFailures.Record(1, _cluster, Election(election));
 
+    /// <summary>Records one attempt of a round. A set's partitions share their series, which would exceed an exporter's limit.</summary>
+    public void RoundEnded(
+        string election, PartitionInfo? partition, string round, RoundResult result, TimeSpan duration, DateTimeOffset now)
+    {
+        if (!_roundDuration.IsEnabled && !_lastCompletedRound.IsEnabled)
+        {
+            return;
+        }
+
+        var electionTag = Election(partition is null ? election : $"{partition.Set}.*");
+        var roundTag = new KeyValuePair<string, object?>("failover.round", round);
+        _roundDuration.Record(duration.TotalSeconds, _cluster, electionTag, roundTag, Result(result));
+        if (result == RoundResult.Completed)
+        {
+            _lastCompletedRound.Record(now.ToUnixTimeSeconds(), _cluster, electionTag, roundTag);
+        }
+    }
+
     public void ServiceStuck(string election) => _stuckServices.Record(1, _cluster, Election(election));
 
     public void StuckServiceEnded(string election) => _stuckServices.Record(-1, _cluster, Election(election));
@@ -214,6 +243,13 @@ internal sealed class FailoverMetrics : IDisposable
 
     private static KeyValuePair<string, object?> AlertResult(bool isDelivered) =>
         new("failover.alert.result", isDelivered ? "taken" : "failed");
+
+    private static KeyValuePair<string, object?> Result(RoundResult result) => new("failover.round.result", result switch
+    {
+        RoundResult.Completed => "completed",
+        RoundResult.Failed => "failed",
+        _ => "stopped",
+    });
 
     private static KeyValuePair<string, object?> Change(string change) => new("failover.request.change", change);
 

@@ -44,17 +44,31 @@ internal sealed class GuardedActivity : IDisposable
         }
     }
 
+    /// <summary>Starts a span in a new trace. Returns null if no listener samples it, or if one threw.</summary>
+    /// <remarks>Call it only in an async method, whose return restores the caller's span.</remarks>
+    public static GuardedActivity? StartRoot(ActivitySource source, string name)
+    {
+        Restore(null);
+        return Start(source, name);
+    }
+
     public void SetTag(string name, object? value) => _activity.SetTag(name, value);
 
     public void SetEndTime(DateTimeOffset time) => _activity.SetEndTime(time.UtcDateTime);
 
-    /// <summary>Marks the span as failed.</summary>
+    /// <summary>Marks the span as failed. The description must contain no secret.</summary>
+    public void Fail(string description) => _activity.SetStatus(ActivityStatusCode.Error, description);
+
+    /// <summary>Marks the span as failed, and adds the exception with its credentials masked.</summary>
     public void Fail(Exception error)
     {
-        _activity.SetStatus(ActivityStatusCode.Error, error.Message);
+        var description = ErrorText.Of(error);
+        Fail(description);
         try
         {
-            _activity.AddException(error);
+            // The default values of both tags contain the unmasked message.
+            var tags = new TagList { { "exception.message", description }, { "exception.stacktrace", error.StackTrace } };
+            _activity.AddException(error, tags);
         }
         catch (Exception)
         {

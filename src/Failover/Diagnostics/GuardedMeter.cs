@@ -49,6 +49,9 @@ internal sealed class GuardedMeter(Meter meter) : IDisposable
     public sealed class Recorder<T>(Instrument? instrument)
         where T : struct
     {
+        /// <summary>Whether a listener receives the measurements.</summary>
+        public bool IsEnabled => instrument is { Enabled: true };
+
         /// <summary>Records the change of a counter, or the value of a gauge or a histogram.</summary>
         public void Record(T value, params ReadOnlySpan<KeyValuePair<string, object?>> tags)
         {

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
+using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Fencing;
 using Failover.Leases;
@@ -10,7 +12,8 @@ namespace Failover.Leaderships;
 
 /// <summary>Repeats the <see cref="ILeaderRound"/> of the current <see cref="ServiceRun"/>. One instance serves all loops.</summary>
 internal sealed class LoopLeaderService(
-    IServiceScopeFactory scopes,
+    RoundRunner rounds,
+    RetryJitter jitter,
     RepeatedErrors repeats,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
     GuardedLoggerFactory loggers) : LeaderService
@@ -19,6 +22,7 @@ internal sealed class LoopLeaderService(
     private static readonly DedicatedThreads RoundThreads = new("Failover leader loop") { Parallelism = Environment.ProcessorCount };
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
+    private readonly ConcurrentDictionary<ElectionUse, RoundSlots> _slots = [];
 
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
@@ -26,18 +30,26 @@ internal sealed class LoopLeaderService(
         var held = run.Leadership;
         var loop = run.Use.Loop!;
         var progress = held.Progress?.Loops.First(candidate => candidate.Use == run.Use);
+        var slots = FindSlots(run);
         RoundRetries? retries = null;
 
         // Not the token, which is cancelled a moment later.
-        while (held.MayBegin && !held.IsResigning)
+        while (held.MayBeginRound)
         {
-            var started = time.GetTimestamp();
-            progress?.OnRoundStarting();
+            progress?.OnRoundDue();
+            var attempt = slots is null
+                ? await rounds.RunAsync(run, lost).ConfigureAwait(false)
+                : await RunInSlotAsync(run, slots, progress!, lost).ConfigureAwait(false);
+            if (attempt is not { } outcome)
+            {
+                break;
+            }
+
             TimeSpan delay;
-            if (await RunRoundAsync(run, lost).ConfigureAwait(false) is { } error)
+            if (outcome.Error is { } error)
             {
                 progress?.LastError = error;
-                retries ??= new RoundRetries(loop, time);
+                retries ??= new RoundRetries(loop, jitter, time);
                 delay = ScheduleRetryOrThrow(run, retries, error);
             }
             else
@@ -45,7 +57,7 @@ internal sealed class LoopLeaderService(
                 progress?.OnRoundCompleted();
                 held.Progress?.ReportForServices();
                 retries = null;
-                delay = loop.Interval - time.GetElapsedTime(started);
+                delay = loop.Interval - time.GetElapsedTime(outcome.StartedAt);
             }
 
             // Rounded up, because a delay of less than a millisecond ends at once.
@@ -71,34 +83,53 @@ internal sealed class LoopLeaderService(
         _ => IsStaleTerm(error.InnerException),
     };
 
-    /// <summary>Creates the round in a scope, runs it and disposes of it. Returns its first exception, or null if it completed.</summary>
-    private async Task<Exception?> RunRoundAsync(ServiceRun run, CancellationToken lost)
+    /// <summary>Returns the slots that all keys or partitions of the loop share, or null if it has no limit.</summary>
+    private RoundSlots? FindSlots(ServiceRun run)
     {
-        Exception? failure = null;
-        var scope = scopes.CreateAsyncScope();
-#pragma warning disable CA1031 // Any exception from the application's round is retried, or becomes the service's failure.
-        try
+        if (run.Use.Loop!.MaxConcurrency is not { } count)
         {
-            scope.ServiceProvider.GetRequiredService<ElectionScope>().Run = run;
-            var round = (ILeaderRound)scope.ServiceProvider.GetRequiredService(run.Use.Job);
-            await round.RunAsync(run.Leadership, lost).ConfigureAwait(false);
+            return null;
         }
-        catch (Exception error)
+
+        // The validation of the options requires a progress timeout with a limit.
+        var deadline = run.Leadership.Progress!;
+        return _slots.GetOrAdd(run.Use, _ => new RoundSlots(count, new WaitAllowance(deadline.Timeout, deadline.Clock)));
+    }
+
+    /// <summary>Waits for a slot, and runs the round in it. Returns null if the term stops before the round has started.</summary>
+    private async ValueTask<RoundOutcome?> RunInSlotAsync(ServiceRun run, RoundSlots slots, LoopProgress progress, CancellationToken lost)
+    {
+        var held = run.Leadership;
+        var isTaken = slots.TryTakeAsync(held.StopRequested);
+        progress.OnWaitingForSlot(slots.Allowance, held.Progress!.RestartedAt);
+        if (!await isTaken.ConfigureAwait(false))
         {
-            failure = error;
+            return null;
         }
 
         try
         {
-            await scope.DisposeAsync().ConfigureAwait(false);
-        }
-        catch (Exception error)
-        {
-            failure ??= error;
-        }
-#pragma warning restore CA1031
+            // The wait has ended on the thread pool.
+            await RoundThreads;
+            if (!held.MayBeginRound)
+            {
+                return null;
+            }
 
-        return failure;
+            progress.OnSlotTaken(slots.Allowance);
+            var outcome = await rounds.RunAsync(run, lost).ConfigureAwait(false);
+            if (outcome.Result == RoundResult.Completed)
+            {
+                slots.Allowance.Renew();
+            }
+
+            return outcome;
+        }
+        finally
+        {
+            progress.OnSlotReleased();
+            slots.Release();
+        }
     }
 
     /// <summary>Returns the delay before the retry. If there is none, the runner handles the exception like that of any service.</summary>

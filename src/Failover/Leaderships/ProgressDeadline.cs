@@ -9,8 +9,6 @@ namespace Failover.Leaderships;
 /// </remarks>
 internal sealed class ProgressDeadline
 {
-    private readonly TimeSpan _timeout;
-    private readonly TimeProvider _clock;
     private readonly LoopProgress[] _loops;
     private readonly bool _hasOnlyLoops;
     private long _restartedAt;
@@ -22,19 +20,29 @@ internal sealed class ProgressDeadline
     /// <param name="services">The election's services, including its loops.</param>
     public ProgressDeadline(TimeSpan timeout, TimeProvider clock, IReadOnlyList<ElectionUse> services)
     {
-        _timeout = timeout;
-        _clock = clock;
+        Timeout = timeout;
+        Clock = clock;
         _loops = [.. services.Where(use => use.Loop is not null).Select(use => new LoopProgress(use, clock))];
         _hasOnlyLoops = _loops.Length > 0 && _loops.Length == services.Count;
         _restartedAt = _roundCompletedAt = clock.GetTimestamp();
     }
 
-    /// <summary>Negative once the deadline has passed. It is the whole timeout while only waiting loops exist.</summary>
+    public TimeSpan Timeout { get; }
+
+    public TimeProvider Clock { get; }
+
+    /// <summary>The timestamp of the term's start, its latest report or its stop request.</summary>
+    public long RestartedAt => Volatile.Read(ref _restartedAt);
+
+    /// <summary>Whether the member has resigned because of this deadline.</summary>
+    public bool IsMissed => _isMissed;
+
+    /// <summary>Negative once the deadline has passed. It is the whole timeout while only idle loops exist.</summary>
     public TimeSpan Remaining
     {
         get
         {
-            var since = _hasOnlyLoops ? LoopProgress.Waiting : Volatile.Read(ref _roundCompletedAt);
+            var since = _hasOnlyLoops ? LoopProgress.Idle : Volatile.Read(ref _roundCompletedAt);
             foreach (var loop in _loops)
             {
                 since = Math.Min(since, loop.WorkingSince);
@@ -59,27 +67,31 @@ internal sealed class ProgressDeadline
     {
         Restart();
         LastFailure = null;
+        foreach (var loop in _loops)
+        {
+            loop.OnReported();
+        }
     }
 
     /// <summary>Counts a completed round as a report of the services that are not loops.</summary>
     public void ReportForServices()
     {
-        Volatile.Write(ref _roundCompletedAt, _clock.GetTimestamp());
+        Volatile.Write(ref _roundCompletedAt, Clock.GetTimestamp());
         LastFailure = null;
     }
 
-    public void Restart() => Volatile.Write(ref _restartedAt, _clock.GetTimestamp());
+    public void Restart() => Volatile.Write(ref _restartedAt, Clock.GetTimestamp());
 
     /// <summary>Records that the member resigns because of this deadline.</summary>
     public void MarkMissed() => _isMissed = true;
 
     private TimeSpan RemainingFor(long workingSince)
     {
-        if (workingSince == LoopProgress.Waiting)
+        if (workingSince == LoopProgress.Idle)
         {
-            return _timeout;
+            return Timeout;
         }
 
-        return _timeout - _clock.GetElapsedTime(Math.Max(workingSince, Volatile.Read(ref _restartedAt)));
+        return Timeout - Clock.GetElapsedTime(Math.Max(workingSince, RestartedAt));
     }
 }

@@ -81,19 +81,19 @@ internal sealed class ProgressMonitor(
 
         if (deadline.FindOverdueLoop() is { } loop)
         {
-            return DescribeMiss($"leader service {loop.Use.Job.Name}", DescribeError(loop));
+            var wait = loop.IsWaitingForSlot ? " while it waited behind other rounds (MaxConcurrency)" : "";
+            return AddFailure(DescribeMiss($"leader service {loop.Use.Job.Name}") + wait, DescribeError(loop));
         }
 
         // A service that relies on a loop's rounds misses the deadline before that loop does.
         var failure = deadline.LastFailure ?? deadline.Loops.Select(DescribeError).FirstOrDefault(text => text is not null);
-        return DescribeMiss("leader service", failure);
+        return AddFailure(DescribeMiss("leader service"), failure);
     }
 
-    private string DescribeMiss(string subject, string? failure)
-    {
-        var miss = string.Create(CultureInfo.InvariantCulture, $"{subject} reported no progress for {timeout.TotalSeconds:0.###} s");
-        return failure is null ? miss : $"{miss}; {failure}";
-    }
+    private string DescribeMiss(string subject) =>
+        string.Create(CultureInfo.InvariantCulture, $"{subject} reported no progress for {timeout.TotalSeconds:0.###} s");
+
+    private static string AddFailure(string miss, string? failure) => failure is null ? miss : $"{miss}; {failure}";
 
     private static string? DescribeError(LoopProgress loop) =>
         loop.LastError is { } error ? ServiceFailure.Describe(loop.Use.Job.Name, error) : null;

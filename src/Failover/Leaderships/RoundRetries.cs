@@ -4,7 +4,7 @@ using Failover.Diagnostics;
 namespace Failover.Leaderships;
 
 /// <summary>Schedules the retries of one series of failed rounds. Create it at the first failure. Not thread-safe.</summary>
-internal sealed class RoundRetries(LoopSettings loop, TimeProvider time)
+internal sealed class RoundRetries(LoopSettings loop, RetryJitter jitter, TimeProvider time)
 {
     private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(1);
 
@@ -27,7 +27,7 @@ internal sealed class RoundRetries(LoopSettings loop, TimeProvider time)
             return false;
         }
 
-        var backoff = _backoff.After(++Count);
+        var backoff = jitter.Apply(_backoff.After(++Count));
         _isLastScheduled = backoff >= remaining;
         delay = _isLastScheduled ? remaining : backoff;
         return true;

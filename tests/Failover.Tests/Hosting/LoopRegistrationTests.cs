@@ -16,6 +16,7 @@ public sealed class LoopRegistrationTests
     [InlineData(0, 0, "from 1 ms to 1 hour")]
     [InlineData(-1, 0, "use a LeaderService")]
     [InlineData(3_600_001, 0, "\"Scheduled jobs\"")]
+    [InlineData(3_600_001, 0, "If running more often is harmless, use one hour.")]
     [InlineData(1, -1, "RetryPeriod must be from zero")]
     [InlineData(3_600_000, 86_400_001, "RetryPeriod must be from zero")]
     public void An_invalid_time_is_rejected_with_the_class_and_the_fix(int intervalMs, int retryPeriodMs, string fix)
@@ -25,6 +26,37 @@ public sealed class LoopRegistrationTests
 
         Assert.StartsWith(Call, error.Message, StringComparison.Ordinal);
         Assert.Contains(fix, error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(-1)]
+    public void A_limit_below_one_is_rejected_with_the_class_and_the_fix(int limit)
+    {
+        var error = Assert.Throws<ArgumentOutOfRangeException>(
+            () => _failover.AddLeaderLoop<ScriptedRound>("orders", Second, loop => loop.MaxConcurrency = limit));
+
+        Assert.StartsWith($"{Call}: MaxConcurrency must be at least 1. Remove the setting", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("election")]
+    [InlineData("set")]
+    [InlineData("group")]
+    public void A_limit_requires_a_progress_timeout_which_the_configuration_can_supply(string kind)
+    {
+        _ = kind switch
+        {
+            "election" => _failover.AddElection("Orders"),
+            "set" => _failover.AddPartitionSet("Orders", 2),
+            _ => _failover.AddElectionGroup("Orders"),
+        };
+        _failover.AddLeaderLoop<ScriptedRound>("orders", Second, loop => loop.MaxConcurrency = 1);
+        AssertInvalid($"ProgressTimeout = (not set): is required, because {Call} sets MaxConcurrency");
+
+        _failover.Services.PostConfigure<FailoverOptions>(options => options.Elections["orders"].ProgressTimeout = Second);
+
+        Assert.Equal(Second, Validate().Elections["orders"].ProgressTimeout);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public sealed class WarmUpClusterTests
         var received = new ConcurrentBag<string>();
         using var traces = new ActivityListener
         {
-            ShouldListenTo = source => source.Name == "Failover",
+            ShouldListenTo = source => source.Name is "Failover" or "Failover.Rounds",
             Sample = (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllData,
             ActivityStopped = activity => OnTelemetry(activity.OperationName, activity.TagObjects),
         };

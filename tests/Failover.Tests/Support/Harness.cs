@@ -67,7 +67,7 @@ internal sealed class Harness : IAsyncDisposable
     public static Harness Create(Action<IFailoverBuilder>? build = null, Action<ElectionOptions>? configure = null)
     {
         var time = new ManualTime();
-        var services = new ServiceCollection();
+        var services = new ServiceCollection().AddMetrics();
         services.AddKeyedSingleton<TimeProvider>(FailoverClock.Key, time);
         services.AddSingleton<ServiceScript>().AddSingleton<RecordingHandler>().AddSingleton<LogRecorder>().AddSingleton<RecordingLifetime>();
         services.AddSingleton<IHostApplicationLifetime>(provider => provider.GetRequiredService<RecordingLifetime>());
@@ -75,6 +75,9 @@ internal sealed class Harness : IAsyncDisposable
         services.AddSingleton<IProcessTerminator>(provider => provider.GetRequiredService<RecordingTerminator>());
         services.AddSingleton<ILoggerProvider>(provider => provider.GetRequiredService<LogRecorder>());
         services.AddLogging(logging => logging.SetMinimumLevel(LogLevel.Trace));
+
+        // Retries then have their full delays, for which tests can wait.
+        services.AddSingleton(new RetryJitter(() => 0));
         var builder = services.AddFailover().AddElection(Election, configure);
         services.AddSingleton<IMemberDriver, RecordingDriver>();
         build?.Invoke(builder);

@@ -53,6 +53,8 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         var use = new ElectionUse(nameof(AddLeaderLoop), typeof(LoopLeaderService), election) { Job = typeof(TRound) };
         AddLeaderService(use with { Loop = LoopSettings.Create(use.Call, interval, configure) });
         Services.TryAddSingleton<LoopLeaderService>();
+        Services.TryAddSingleton<RoundRunner>();
+        Services.TryAddSingleton(new RetryJitter(Random.Shared.NextDouble));
         Services.TryAddScoped<TRound>();
         _keyedElections.Add(election);
     }

@@ -15,7 +15,8 @@ public static class FailoverBuilderExtensions
     /// to repeat, and its fields last for one round.
     /// </summary>
     /// <remarks>
-    /// A round that throws is retried after 1 s, and the delay doubles up to the interval. After
+    /// A round that throws is retried after 1 s, and the delay doubles up to the interval. A random factor from 0.5 to 1 shortens each
+    /// delay, so that keys that failed together do not retry together. After
     /// <see cref="LeaderLoopOptions.RetryPeriod"/>, or at once for a <see cref="Fencing.StaleTermException"/>, the loop fails like a
     /// <see cref="LeaderService"/>. To detect a round that hangs, set <see cref="ElectionOptions.ProgressTimeout"/>. The loop's delays do
     /// not use the application's <see cref="TimeProvider"/>.
@@ -25,7 +26,7 @@ public static class FailoverBuilderExtensions
     /// <param name="election">The name of the election, group or partition set, which may be registered before or after this call.</param>
     /// <param name="interval">The time between the starts of rounds, from 1 ms to 1 hour. Rounds never overlap or catch up.</param>
     /// <param name="configure">An optional delegate that changes the loop's other settings.</param>
-    /// <exception cref="ArgumentException">The name or a time is invalid, or the class is already registered for that election.</exception>
+    /// <exception cref="ArgumentException">An argument or a setting is invalid, or that election already has the class.</exception>
     public static IFailoverBuilder AddLeaderLoop<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TRound>(
         this IFailoverBuilder builder, string election, TimeSpan interval, Action<LeaderLoopOptions>? configure = null)
         where TRound : class, ILeaderRound

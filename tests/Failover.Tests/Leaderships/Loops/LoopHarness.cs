@@ -24,6 +24,15 @@ internal static class LoopHarness
     public static Task AdvanceAsync(this Harness harness, double time) =>
         Task.Run(() => harness.Time.Advance(TimeSpan.FromSeconds(time)), TestContext.Current.CancellationToken);
 
+    /// <summary>Asserts that the member resigns after exactly this time, and not a second sooner.</summary>
+    public static async Task AssertMissedOnlyAfterAsync(this Harness harness, double time, string resignation)
+    {
+        await harness.AdvanceAsync(time - 1);
+        Assert.False(harness.Driver.HasCalls);
+        await harness.AdvanceAsync(1);
+        Assert.Equal(resignation, await harness.Driver.NextAsync());
+    }
+
     /// <summary>Asserts that the next events are those of one whole round.</summary>
     public static async Task AssertRoundAsync(this Harness harness, long term)
     {

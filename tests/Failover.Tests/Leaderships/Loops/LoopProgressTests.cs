@@ -18,7 +18,7 @@ public sealed class LoopProgressTests
         await harness.PassAsync(600);
         await Eventually.TrueAsync(() => rounds == 2);
 
-        await AssertMissedOnlyAfterAsync(harness, 20, Miss);
+        await harness.AssertMissedOnlyAfterAsync(20, Miss);
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public sealed class LoopProgressTests
         await harness.PassAsync(1, 2, 4, 8);
         await harness.WaitForDelayAsync(15);
 
-        await AssertMissedOnlyAfterAsync(harness, 5, $"{Miss}; ScriptedRound failed: IOException: Password=(hidden)");
+        await harness.AssertMissedOnlyAfterAsync(5, $"{Miss}; ScriptedRound failed: IOException: Password=(hidden)");
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class LoopProgressTests
         await harness.PassAsync(1, 2, 4, 8);
         await harness.WaitForDelayAsync(16);
 
-        await AssertMissedOnlyAfterAsync(harness, 5, $"{Miss}; ScriptedRound failed: IOException: down");
+        await harness.AssertMissedOnlyAfterAsync(5, $"{Miss}; ScriptedRound failed: IOException: down");
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class LoopProgressTests
         await harness.AdvanceAsync(19);
         held.ReportProgress();
 
-        await AssertMissedOnlyAfterAsync(harness, 20, Miss);
+        await harness.AssertMissedOnlyAfterAsync(20, Miss);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class LoopProgressTests
         await harness.PassAsync(9, 9);
         await harness.WaitForDelayAsync(9);
 
-        await AssertMissedOnlyAfterAsync(harness, 2, $"{Miss}; ScriptedRound failed: IOException: down");
+        await harness.AssertMissedOnlyAfterAsync(2, $"{Miss}; ScriptedRound failed: IOException: down");
     }
 
     [Fact]
@@ -101,8 +101,8 @@ public sealed class LoopProgressTests
         await harness.PassAsync(17, 17, 17);
         await harness.WaitForDelayAsync(1);
 
-        await AssertMissedOnlyAfterAsync(
-            harness, 3, "resign orders 1 ServiceFailed: leader service reported no progress for 20 s; ScriptedRound failed: IOException: down");
+        await harness.AssertMissedOnlyAfterAsync(
+            3, "resign orders 1 ServiceFailed: leader service reported no progress for 20 s; ScriptedRound failed: IOException: down");
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class LoopProgressTests
         harness.Script.Body = (_, _) => mayEnd.Task;
         var held = harness.ElectWithLongLease(term: 1);
         await Eventually.TrueAsync(() => harness.Script.MaxAtOnce == 1);
-        await AssertMissedOnlyAfterAsync(harness, 20, Miss);
+        await harness.AssertMissedOnlyAfterAsync(20, Miss);
 
         harness.Orders.OnReleaseRequested(1, "missed");
         await harness.PassAsync(30);
@@ -124,14 +124,6 @@ public sealed class LoopProgressTests
     }
 
     private static void SetTimeout(ElectionOptions election) => election.ProgressTimeout = Timeout;
-
-    private static async Task AssertMissedOnlyAfterAsync(Harness harness, double seconds, string resignation)
-    {
-        await harness.AdvanceAsync(seconds - 1);
-        Assert.False(harness.Driver.HasCalls);
-        await harness.AdvanceAsync(1);
-        Assert.Equal(resignation, await harness.Driver.NextAsync());
-    }
 
     private sealed class EmptyRound : ILeaderRound
     {

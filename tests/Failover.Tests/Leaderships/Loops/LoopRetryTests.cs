@@ -1,5 +1,6 @@
 using Failover.Fencing;
 using Failover.Leaderships;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests.Leaderships.Loops;
 
@@ -27,6 +28,35 @@ public sealed class LoopRetryTests
         Assert.Equal($"{Failure}IOException: attempt {delays.Length + 1}", await harness.Driver.NextAsync());
         Assert.Contains("a round of ScriptedRound failed in term 1", Assert.Single(harness.Logs.Of(1453)), StringComparison.Ordinal);
         Assert.Single(harness.Logs.Of(1202));
+    }
+
+    [Fact]
+    public async Task Each_retry_has_its_own_random_factor_but_the_first_round_the_interval_and_the_retry_period_have_none()
+    {
+        var randoms = new Queue<double>([1, 0.5, 0, 1, 0.5, 1, 1]);
+        await using var harness = Harness.Create(failover => failover
+            .AddLeaderLoop<ScriptedRound>(Harness.Election, TimeSpan.FromSeconds(60))
+            .Services.AddSingleton(new RetryJitter(randoms.Dequeue)));
+        var attempts = 0;
+        harness.Script.Body = (_, _) => ++attempts == 1 ? Task.CompletedTask : throw new IOException();
+
+        harness.ElectWithLongLease(term: 1);
+        await harness.PassAsync(60, 0.5, 1.5, 4, 4, 12, 8);
+
+        Assert.StartsWith(Failure, await harness.Driver.NextAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_application_gets_random_factors_from_one_half_to_one()
+    {
+        var failover = new ServiceCollection().AddFailover().AddLeaderLoop<ScriptedRound>(Harness.Election, TimeSpan.FromSeconds(1));
+        using var services = failover.Services.BuildServiceProvider();
+        var jitter = services.GetRequiredService<RetryJitter>();
+
+        var delays = Enumerable.Range(0, 100).Select(_ => jitter.Apply(TimeSpan.FromSeconds(1)).TotalSeconds).ToHashSet();
+
+        Assert.True(delays.Count > 1);
+        Assert.All(delays, delay => Assert.InRange(delay, 0.5, 1));
     }
 
     [Fact]
