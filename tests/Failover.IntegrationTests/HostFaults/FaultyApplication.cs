@@ -68,6 +68,11 @@ internal sealed class FaultyApplication : IDisposable
         {
             failover.AddLeaderHostedService<HostedService>(Election);
         }
+        else if (_site is >= CallSite.RoundConstructor and <= CallSite.RoundListenerEnd)
+        {
+            failover.Services.Configure<FailoverOptions>(options => options.Elections[Election].ProgressTimeout = TimeSpan.FromMinutes(10));
+            failover.AddLeaderLoop<Round>(Election, Interval, loop => (loop.MaxConcurrency, loop.RetryPeriod) = (1, Interval));
+        }
         else
         {
             failover.AddLeaderService<Service>(Election);
@@ -122,6 +127,33 @@ internal sealed class FaultyApplication : IDisposable
         {
             fault.Reach(CallSite.HostedStop);
             return Task.CompletedTask;
+        }
+    }
+
+    private sealed class Round : ILeaderRound, IDisposable
+    {
+        private readonly FaultSwitch _fault;
+        private readonly ServiceJournal _journal;
+
+        public Round(FaultSwitch fault, ServiceJournal journal)
+        {
+            _fault = fault;
+            _journal = journal;
+            fault.Reach(CallSite.RoundConstructor);
+        }
+
+        public void Dispose() => _fault.Reach(CallSite.RoundDispose);
+
+        public async Task RunAsync(Leadership leadership, CancellationToken lost)
+        {
+            _journal.OnStarted(leadership);
+            _fault.Reach(CallSite.RoundStart);
+
+            // The first leader's round lasts until the disruption. Later ones return, so that their disposal is not part of a stop.
+            var duration = _fault.IsActiveAt(CallSite.RoundDispose) ? TimeSpan.Zero : Timeout.InfiniteTimeSpan;
+            _journal.OnWorking(leadership);
+            await Task.Delay(duration, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _fault.Reach(CallSite.RoundStop);
         }
     }
 

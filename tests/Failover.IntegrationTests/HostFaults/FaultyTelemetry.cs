@@ -7,6 +7,8 @@ namespace Failover.IntegrationTests.HostFaults;
 /// <summary>The logging provider and the listeners of one member.</summary>
 internal sealed class FaultyTelemetry : ILoggerProvider
 {
+    private const string RoundSource = "Failover.Rounds";
+
     /// <summary>Listeners receive the events of the whole process, so the asynchronous flow identifies the member.</summary>
     private static readonly AsyncLocal<FaultyTelemetry> Current = new();
 
@@ -26,15 +28,17 @@ internal sealed class FaultyTelemetry : ILoggerProvider
         };
         _metrics.SetMeasurementEventCallback<int>((_, _, _, _) => fault.Reach(CallSite.MetricListener));
         _metrics.SetMeasurementEventCallback<long>((_, _, _, _) => fault.Reach(CallSite.MetricListener));
-        _metrics.SetMeasurementEventCallback<double>((_, _, _, _) => fault.Reach(CallSite.MetricListener));
+        _metrics.SetMeasurementEventCallback<double>((instrument, _, _, _) =>
+            fault.Reach(instrument.Name == "failover.round.duration" ? CallSite.RoundListenerEnd : CallSite.MetricListener));
         _metrics.Start();
         _activities = new ActivityListener
         {
-            ShouldListenTo = source => source.Name == "Failover",
+            ShouldListenTo = source => source.Name is "Failover" or RoundSource,
             Sample = (ref ActivityCreationOptions<ActivityContext> _) =>
                 Current.Value == this ? ActivitySamplingResult.AllData : ActivitySamplingResult.None,
-            ActivityStarted = _ => ReachInOwnFlow(CallSite.ActivityStart),
-            ActivityStopped = _ => ReachInOwnFlow(CallSite.ActivityStop),
+            ActivityStarted = span =>
+                ReachInOwnFlow(span.Source.Name == RoundSource ? CallSite.RoundListenerStart : CallSite.ActivityStart),
+            ActivityStopped = span => ReachInOwnFlow(span.Source.Name == RoundSource ? CallSite.RoundListenerEnd : CallSite.ActivityStop),
         };
         ActivitySource.AddActivityListener(_activities);
     }

@@ -8,7 +8,7 @@ namespace Failover.IntegrationTests.HostFaults;
 [Collection<RunsAlone>]
 public sealed class HostFaultTests
 {
-    private static readonly CallSite[] Representative = [CallSite.Logger, CallSite.TimeoutCallback];
+    private static readonly CallSite[] Representative = [CallSite.Logger, CallSite.TimeoutCallback, CallSite.RoundDispose];
 
     public static TheoryData<CallSite> RepresentativeSites => [.. Representative];
 

@@ -19,6 +19,7 @@ internal sealed class CallScenario : IAsyncDisposable
     private readonly Plan _plan;
     private readonly CallChecker _calls;
     private readonly WorkChecker _work;
+    private readonly RoundChecker _rounds;
     private readonly RandomOperator _operator;
     private readonly ConcurrentDictionary<string, RandomHost> _hosts = [];
     private readonly List<Task> _supervisors = [];
@@ -35,6 +36,7 @@ internal sealed class CallScenario : IAsyncDisposable
         _plan = new Plan(journal.Seed);
         _calls = new CallChecker(journal);
         _work = new WorkChecker(journal);
+        _rounds = new RoundChecker(_plan, _work, journal);
         _operator = new RandomOperator(_plan, _calls, journal);
         _cluster = new TestCluster(_plan.Members.Count(Plan.IsVoter), Register, Configure);
     }
@@ -66,7 +68,8 @@ internal sealed class CallScenario : IAsyncDisposable
 
     private void Register(IFailoverBuilder failover)
     {
-        failover.Services.AddSingleton(_plan).AddSingleton(_calls).AddSingleton(_work).AddSingleton(new ProgressChecker(_journal));
+        failover.Services.AddSingleton(_plan).AddSingleton(_calls).AddSingleton(_work).AddSingleton(_rounds);
+        failover.Services.AddSingleton(new ProgressChecker(_journal));
         _nextHost!.Configure(failover);
     }
 
@@ -101,6 +104,7 @@ internal sealed class CallScenario : IAsyncDisposable
     private async Task ConvergeAsync()
     {
         _journal.Step("quiet");
+        _rounds.OnQuietPhaseBegan();
         _plan.IsQuiet = true;
         _cluster.Network.Heal();
         var restoring = Task.CompletedTask;
@@ -135,6 +139,7 @@ internal sealed class CallScenario : IAsyncDisposable
             .. hosts.Where(host => !host.IsRunning || host.Operations.Outage is not null).Select(host => $"{host} has no session"),
             .. _calls.FindIncomplete(),
             .. _work.FindDifferences(eligible),
+            .. _rounds.FindDifferences(eligible.Select(election => election.Key)),
         ];
     }
 

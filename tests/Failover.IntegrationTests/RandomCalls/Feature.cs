@@ -45,4 +45,6 @@ internal enum Feature
     ProgressTimeout,
     SlowRounds,
     HungWork,
+    Loops,
+    LimitedLoops,
 }

@@ -24,6 +24,8 @@ internal sealed class Plan
         Keys = [.. Enumerable.Range(0, Pick([1, 2, 4, 30, 400])).Select(number => $"k{number}")];
         MaxPauseMs = Pick([20, 80, 250]);
         FailureAction = OneIn(2) ? ServiceFailureAction.ResignAndQuarantine : Pick(Enum.GetValues<ServiceFailureAction>());
+        HasLoops = Uses(Feature.Loops);
+        MaxConcurrency = HasLoops && Uses(Feature.LimitedLoops) ? Pick([1, 3]) : null;
     }
 
     public string[] Members { get; }
@@ -34,6 +36,11 @@ internal sealed class Plan
     public int MaxPauseMs { get; }
 
     public ServiceFailureAction FailureAction { get; }
+
+    public bool HasLoops { get; }
+
+    /// <summary>The limit of each loop, or null.</summary>
+    public int? MaxConcurrency { get; }
 
     /// <summary>While this is set, no call or fault is generated, so that the cluster can converge.</summary>
     public bool IsQuiet { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
@@ -75,5 +82,6 @@ internal sealed class Plan
     public void Stall() => SpinWait.SpinUntil(() => IsQuiet, Duration(40));
 
     public override string ToString() =>
-        $"{string.Join(' ', Members)}, {Keys.Length} keys, pauses up to {MaxPauseMs} ms, {FailureAction}; {string.Join(' ', _features)}";
+        $"{string.Join(' ', Members)}, {Keys.Length} keys, pauses up to {MaxPauseMs} ms, {FailureAction}, limit {MaxConcurrency}; " +
+        string.Join(' ', _features);
 }

@@ -12,10 +12,10 @@ internal sealed class ProgressChecker(Journal journal)
     private readonly Lock _lock = new();
     private readonly Dictionary<Leadership, TermProgress> _terms = [];
 
-    /// <summary>Returns the term's reports, or null if its election has no progress timeout.</summary>
+    /// <summary>Returns the term's reports, or null if its election has no progress timeout that a scenario can reach.</summary>
     public TermProgress? Track(Leadership leadership)
     {
-        if (leadership is not HeldLeadership { Progress: not null } held)
+        if (leadership is not HeldLeadership held || held.Progress?.Timeout != TermProgress.Timeout)
         {
             return null;
         }

@@ -22,7 +22,8 @@ public sealed class RandomCallTests(ITestOutputHelper output)
     public async Task The_wanted_work_runs_without_overlap_with_fixed_seeds()
     {
         var marks = await _runner.RunAsync(Enumerable.Range(1, 32), RunAsync);
-        string[] expected = [.. Enum.GetNames<Feature>(), RandomOperator.RemovalDuringLeave, ProgressChecker.MissedDeadline];
+        string[] expected =
+            [.. Enum.GetNames<Feature>(), RandomOperator.RemovalDuringLeave, ProgressChecker.MissedDeadline, RoundChecker.FilledSlots];
         Assert.Empty(expected.Except(marks));
     }
 

@@ -1,8 +1,17 @@
+using Failover.Leases;
+
 namespace Failover.IntegrationTests.RandomCalls;
 
 /// <summary>Makes one host's random calls, and tracks the keys that they should leave it with. Thread-safe.</summary>
 internal sealed class RandomCaller(
-    Plan plan, RandomHost host, IElectionGroups groups, ILeaderElectionFactory elections, CallChecker calls, WorkChecker work)
+    Plan plan,
+    RandomHost host,
+    IElectionGroups groups,
+    ILeaderElectionFactory elections,
+    CurrentLease currentLease,
+    CallChecker calls,
+    WorkChecker work,
+    RoundChecker rounds)
 {
     private const string Group = RandomHost.Group;
 
@@ -33,7 +42,7 @@ internal sealed class RandomCaller(
         {
             call = kind <= Feature.SetKeys
                 ? calls.RunAsync($"{host} {kind} {key}", () => ChangeKeysAsync(kind, key, caller, cancellation.Token), IsCancellation)
-                : CallElectionAsync(kind, key, IsRejectionOrCancellation, cancellation.Token);
+                : CallElectionAsync(kind, key, caller, IsRejectionOrCancellation, cancellation.Token);
         }
 
         // The token is cancelled only after the call has begun, so that the call's effect is certain.
@@ -85,24 +94,38 @@ internal sealed class RandomCaller(
         }
     }
 
-    private Task CallElectionAsync(Feature kind, string key, Func<Exception, bool> mayThrow, CancellationToken token)
+    private Task CallElectionAsync(Feature kind, string key, Leadership? caller, Func<Exception, bool> mayThrow, CancellationToken token)
     {
         var election = groups.Find(Group, key) ?? elections.Get(RandomHost.Single);
         var description = $"{host} {kind} {election.Name}";
         switch (kind)
         {
             case Feature.Resign:
-                return calls.RunAsync(description, () => election.ResignAsync("randomized test", token), mayThrow);
+                return calls.RunAsync(description, () => ReleaseAsync(() => election.ResignAsync("randomized test", token)), mayThrow);
             case Feature.Confirm:
                 return calls.RunAsync(description, () => election.ConfirmAsync(token), mayThrow);
             case Feature.HandOver:
                 var target = plan.OneIn(2) ? null : plan.Pick(plan.Members);
-                return calls.RunAsync(description, () => election.HandOverAsync(target, token), mayThrow, AwaitsSuccessor);
+                return calls.RunAsync(
+                    description, () => ReleaseAsync(() => election.HandOverAsync(target, token)), mayThrow, AwaitsSuccessor);
             case Feature.WaitForLeadership:
                 return calls.RunAsync(description, () => election.WaitForLeadershipAsync(token), mayThrow, AwaitsPromotion);
             default:
                 host.IsHealthy = !plan.OneIn(4);
                 return Task.CompletedTask;
+        }
+
+        async Task ReleaseAsync(Func<Task> release)
+        {
+            var lease = currentLease.Value;
+            var leadership = election.Leadership;
+            await release();
+
+            // A call does not wait for a term whose lease or host has ended, or for the service that makes it.
+            if (leadership is { IsHeld: false } && lease is { IsValid: true } && !host.IsStopping && caller?.Election != election.Name)
+            {
+                rounds.OnReleased(leadership);
+            }
         }
 
         bool AwaitsSuccessor() => host.IsRunning && host.Operations.FindElection(election.Name) is { HandOver: not null, Leader: null };

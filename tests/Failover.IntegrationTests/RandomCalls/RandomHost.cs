@@ -37,6 +37,12 @@ internal sealed class RandomHost(string name, Plan plan, Journal journal) : IHos
         failover.AddElection(Single, Configure).AddElectionGroup(Group, Configure).UseHealthChecks();
         failover.AddLeaderService<RandomWork.Plain>(Single).AddLeaderHostedService<RandomWork.Hosted>(Single);
         failover.AddLeaderService<RandomWork.Plain>(Group).AddLeaderHostedService<RandomWork.Hosted>(Group);
+        if (plan.HasLoops)
+        {
+            var interval = TimeSpan.FromMilliseconds(plan.Keys.Length < 100 ? 100 : 2000);
+            failover.AddLeaderLoop<RandomRound>(Single, interval, Configure).AddLeaderLoop<RandomRound>(Group, interval, Configure);
+        }
+
         failover.Services.AddSingleton(this).AddSingleton<RandomCaller>().AddSingleton<RandomWork>().AddHostedService(Attach);
         failover.Services.AddLogging(logging => logging.AddProvider(new JournalLogger(journal, name) { Logged = OnLogged }));
         failover.Services.AddHealthChecks().AddCheck("random", () => new(IsHealthy ? HealthStatus.Healthy : HealthStatus.Unhealthy));
@@ -91,6 +97,17 @@ internal sealed class RandomHost(string name, Plan plan, Journal journal) : IHos
         {
             election.ProgressTimeout = TermProgress.Timeout;
         }
+        else if (plan.MaxConcurrency is not null)
+        {
+            // A limit requires a timeout. No scenario reaches this one.
+            election.ProgressTimeout = TimeSpan.FromHours(1);
+        }
+    }
+
+    private void Configure(LeaderLoopOptions loop)
+    {
+        loop.MaxConcurrency = plan.MaxConcurrency;
+        loop.RetryPeriod = TimeSpan.FromMilliseconds(plan.Pick([0, 300]));
     }
 
     private async Task CallRepeatedlyAsync(Feature occasion, int count)

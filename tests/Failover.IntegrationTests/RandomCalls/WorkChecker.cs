@@ -2,7 +2,7 @@ using Failover.IntegrationTests.Randomized;
 
 namespace Failover.IntegrationTests.RandomCalls;
 
-/// <summary>Checks the leader services. It compares the order of events and no times, so a stall causes no finding. Thread-safe.</summary>
+/// <summary>Checks the services and rounds. It compares the order of events and no times, so a stall is no finding. Thread-safe.</summary>
 internal sealed class WorkChecker(Journal journal)
 {
     private const string EndRule = "no service runs after its leave or its host's stop has completed";
@@ -58,12 +58,22 @@ internal sealed class WorkChecker(Journal journal)
         }
     }
 
+    /// <summary>Counts the keys whose services run on a host, and have not been asked to stop.</summary>
+    public int CountLedKeys(RandomHost host)
+    {
+        lock (_lock)
+        {
+            return _running.Where(run => run.Host == host).Select(run => run.Leadership).Distinct()
+                .Count(leadership => leadership is { Key: not null, Token.IsCancellationRequested: false });
+        }
+    }
+
     /// <summary>Compares the running services with the wanted ones, given the hosts that may lead each election.</summary>
     public IReadOnlyList<string> FindDifferences(ILookup<string, RandomHost> eligible)
     {
         lock (_lock)
         {
-            var wanted = _running.Where(IsWanted).ToLookup(run => run.Leadership.Election);
+            var wanted = _running.Where(run => IsWanted(run) && !run.IsRound).ToLookup(run => run.Leadership.Election);
             var unwanted = _running.Union(_leaders.Values.Where(run => run.Leadership.IsHeld)).Where(run => !IsWanted(run));
             var unserved = eligible.Select(hosts => hosts.Key).Where(election => wanted[election].Count() != RandomWork.ServiceCount);
             return

@@ -102,7 +102,8 @@ public sealed class LoopLimitTests
         (await loop.NextAsync(0)).End.SetException(new IOException("last"));
 
         Assert.Equal(
-            "resign shards.0 1 ServiceFailed: leader service ScriptedRound failed: IOException: last", await loop.Harness.Driver.NextAsync());
+            "resign shards.0 1 ServiceFailed: leader service ScriptedRound failed: IOException: last",
+            await loop.Harness.Driver.NextAsync());
         await loop.StartAsync(2);
     }
 

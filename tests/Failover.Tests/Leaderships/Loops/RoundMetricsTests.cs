@@ -94,7 +94,8 @@ public sealed class RoundMetricsTests : IDisposable
 
         Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
 
-        void Record() => metrics.RoundEnded("shards.0", partition, "Import", RoundResult.Completed, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+        void Record() =>
+            metrics.RoundEnded("shards.0", partition, "Import", RoundResult.Completed, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
     }
 
     public void Dispose() => _listener.Dispose();

@@ -77,7 +77,8 @@ public sealed class RoundSpanTests : IDisposable
     [Theory]
     [InlineData(false, ActivityStatusCode.Unset, null)]
     [InlineData(true, ActivityStatusCode.Error, "The term made no progress within ProgressTimeout.")]
-    public async Task A_cancelled_round_is_an_error_only_after_a_missed_deadline(bool isMissed, ActivityStatusCode status, string? description)
+    public async Task A_cancelled_round_is_an_error_only_after_a_missed_deadline(
+        bool isMissed, ActivityStatusCode status, string? description)
     {
         Listen("Failover.Rounds");
         await using var loop = new LimitedLoop(limit: 1);
