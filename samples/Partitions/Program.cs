@@ -9,6 +9,7 @@ builder.Services.AddHostedService<MemberReporter>();
 await builder.Build().RunAsync();
 
 /// <summary>Runs once for each partition, on the member that leads it.</summary>
+/// <remarks>For work that repeats, use <c>AddPartitionSet</c> and <c>AddLeaderLoop</c> instead: docs/guides/partitions.md.</remarks>
 internal sealed class OrderProcessor(PartitionInfo partition) : LeaderService
 {
     private static readonly string[] Customers = [.. Enumerable.Range(1, 24).Select(number => $"customer-{number}")];

@@ -54,6 +54,7 @@ internal sealed partial class TenantFile(IConfiguration configuration) : IElecti
 }
 
 /// <summary>Runs once for each tenant, on the member that leads it.</summary>
+/// <remarks>For work that repeats, use <c>AddLeaderLoop</c> instead: docs/guides/election-groups.md.</remarks>
 internal sealed class TenantWorker(ElectionKey tenant) : LeaderService
 {
     protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Net;
 using System.Text.RegularExpressions;
@@ -115,34 +114,11 @@ public sealed partial class PrometheusTests
 
     /// <summary>The cases are in <c>deploy/prometheus/test.yaml</c>.</summary>
     [Fact]
-    public async Task The_rules_fire_when_they_should()
-    {
-        using var promtool = Start(Path.GetDirectoryName(Path.Combine(AppContext.BaseDirectory, Rules))!);
-        Assert.SkipWhen(promtool is null, "promtool is not installed (package prometheus).");
-        var text = await promtool.StandardOutput.ReadToEndAsync(Cancelled) + await promtool.StandardError.ReadToEndAsync(Cancelled);
-        await promtool.WaitForExitAsync(Cancelled);
-        Assert.True(promtool.ExitCode == 0, text);
-    }
+    public Task The_rules_fire_when_they_should() =>
+        Promtool.TestAsync(Path.GetDirectoryName(Path.Combine(AppContext.BaseDirectory, Rules))!);
 
     private static void Count(WebApplication app, string meter, string counter) =>
         app.Services.GetRequiredService<IMeterFactory>().Create(meter).CreateCounter<long>(counter).Add(1);
-
-    private static Process? Start(string folder)
-    {
-        try
-        {
-            return Process.Start(new ProcessStartInfo("promtool", ["test", "rules", "test.yaml"])
-            {
-                WorkingDirectory = folder,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            });
-        }
-        catch (System.ComponentModel.Win32Exception)
-        {
-            return null;
-        }
-    }
 
     [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|sink|alert_result|cause|pause)\b)\w+")]
     private static partial Regex Metric();
