@@ -12,28 +12,19 @@ namespace Failover.Coordination.Vacancies;
 /// </summary>
 internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candidates, VacancyEvidence evidence, ElectionScan scan)
 {
-    /// <summary>With <see cref="RoundInterval"/>, this allows 100 repeats per second.</summary>
-    private const int RepeatsPerRound = 25;
-
-    private static readonly TimeSpan RoundInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan RepeatDelay = TimeSpan.FromSeconds(5);
-
     /// <summary>The latest evaluation, by election.</summary>
     private readonly Dictionary<string, PolicyEvaluation> _latest = [];
 
     /// <summary>The evaluations in <see cref="_latest"/> whose result has not arrived, by id.</summary>
     private readonly Dictionary<long, PolicyEvaluation> _pending = [];
 
-    /// <summary>The evaluations that ended in a <c>Wait</c>, oldest first. Obsolete ones are dropped when they are due.</summary>
-    private readonly Queue<Repeat> _repeats = [];
-
     /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
     private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
 
     private readonly PolicyBatches _batches = new(context);
+    private readonly PolicyRepeats _repeats = new(context);
 
     private PendingLoad _load = new();
-    private TimeSpan _nextRound;
 
     /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
     public bool IsWaiting(ElectionState election) =>
@@ -129,20 +120,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     public void RequestDue(ClusterState state)
     {
         _batches.StartDeferred(hasPendingCalls: _pending.Count > 0, (name, term) => TryStartDeferred(state, name, term));
-        var room = context.Now >= _nextRound ? RepeatsPerRound : 0;
-        while (room > 0 && _repeats.TryPeek(out var oldest) && context.Now >= oldest.DueAt)
-        {
-            _nextRound = context.Now + RoundInterval;
-            if (TryRepeat(state, _repeats.Dequeue().Evaluation))
-            {
-                room--;
-            }
-        }
-
-        if (_repeats.TryPeek(out var next))
-        {
-            context.Wake(next.DueAt > _nextRound ? next.DueAt : _nextRound);
-        }
+        _repeats.StartDue(evaluation => TryRepeat(state, evaluation));
     }
 
     private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input)
@@ -233,7 +211,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
 
         // The verdict applies again when the pause ends or the candidates return.
-        _repeats.Enqueue(new Repeat(evaluation, context.Now + RepeatDelay));
+        _repeats.Schedule(evaluation);
         return false;
     }
 
@@ -316,7 +294,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         scan.Invalidate(evaluation.Election);
         if (completed.Verdict is { Kind: PromotionVerdictKind.Wait })
         {
-            _repeats.Enqueue(new Repeat(completed, context.Now + RepeatDelay));
+            _repeats.Schedule(completed);
         }
     }
 
@@ -344,6 +322,4 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         .OrderBy(candidates.IsStarved)
         .Select(context.Links.Of)
         .FirstOrDefault(link => link is { HasPolicies: true });
-
-    private readonly record struct Repeat(PolicyEvaluation Evaluation, TimeSpan DueAt);
 }
