@@ -3,13 +3,22 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using static Failover.PromotionVerdictKind;
 
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>A call of a custom policy, together with its inputs. Decides which changes of the inputs make the verdict obsolete.</summary>
+/// <param name="Id">Matches the verdict to the call.</param>
+/// <param name="Election">The vacant election.</param>
+/// <param name="Term">The term that preceded the vacancy.</param>
+/// <param name="PolicyRevision">The revision of the election's policy.</param>
+/// <param name="Candidates">The eligible candidates in their usual order, which ignores starvation and the load of pending calls.</param>
 internal sealed record PolicyEvaluation(long Id, string Election, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
-    /// <summary>The order for this call. <c>Promote()</c> means the first, which may be the only one that the policy checks.</summary>
+    /// <summary>
+    /// The same candidates in the order that the policy was given. <c>Promote()</c> means the first, which may be the only one that the
+    /// policy checks.
+    /// </summary>
     public required ImmutableArray<SessionId> Offered { get; init; }
 
     /// <summary>Whether the call counts as load, and its order includes that of other calls. Only then may all of them promote.</summary>
@@ -38,53 +47,71 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
     /// <summary>Whether a verdict that would open a promotion request counts as another <c>Wait</c>.</summary>
     public bool OpensNoRequest { get; init; }
 
-    /// <summary>Whether to wait for this call or use its verdict, instead of calling the policy again.</summary>
-    public bool IsAbout(ElectionState election, IReadOnlyList<RankedCandidate> candidates)
+    /// <summary>Returns why the policy must be called again, instead of waiting for this call or using its verdict.</summary>
+    /// <param name="state">The planned state.</param>
+    /// <param name="election">The election in that state.</param>
+    /// <param name="usual">The candidates that are eligible now, ordered like <see cref="Candidates"/>.</param>
+    /// <param name="tracker">Reports which candidates are starved.</param>
+    public Obsolescence FindObsolescence(
+        ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> usual, ICandidateTracker tracker)
     {
-        if (Term != election.Term || PolicyRevision != election.PolicyRevision)
+        var promotesBest = Verdict is { Kind: Promote, Member: null };
+        return Verdict?.Kind switch
         {
-            return false;
-        }
+            _ when Term != election.Term => Obsolescence.OtherVacancy,
+            _ when PolicyRevision != election.PolicyRevision => Obsolescence.PolicyChanged,
+            _ when !HasSameCandidates(usual) => Obsolescence.CandidatesChanged,
 
-        // Positions can overtake each other faster than a policy decides, so the order matters only once the call has returned.
-        if (IsRunning)
-        {
-            return candidates.Count == Candidates.Length && candidates.All(candidate => Candidates.Contains(candidate.Session));
-        }
+            // Positions can overtake each other faster than a policy decides, so the order matters only once the call has returned.
+            _ when IsRunning => Obsolescence.None,
 
-        return Verdict switch
-        {
-            // The next coordinator could not reproduce the load of pending calls, and another reason would void the approvals.
-            { Kind: PromotionVerdictKind.RequireApproval } => HasOrder(candidates) && !SeesPendingLoad,
-            { Kind: PromotionVerdictKind.Wait } => HasOrder(candidates) || DiffersOnlyInTies(election, candidates),
-            { Member: null } when SpreadsLoad => DiffersOnlyInTies(election, candidates),
+            // A call that fails or times out also has this verdict.
+            RequireApproval when IsReordered(usual) => Obsolescence.Reordered,
+            RequireApproval when SeesPendingLoad => Obsolescence.SawPendingLoad,
+            RequireApproval when election.Request is not null && OthersHavePromoted(election, usual) => Obsolescence.MayHaveBeenCrowdedOut,
 
-            // This call did not count the others as load, so their promotions void it. A call that must open no request is exempt,
-            // because its replacement could open one.
-            { Member: null } when !OpensNoRequest && MayHaveBeenReordered(election, candidates) => false,
-            _ => HasOrder(candidates) && DiffersOnlyInTies(election, candidates),
+            // A promotion in any election can reorder equal candidates, which must not end the wait of all the others.
+            Wait when IsReordered(usual) && IsOutranked(election, usual) => Obsolescence.Outranked,
+
+            // Only a Promote() that counted the other calls as load outlasts their promotions, so that vacancies are filled in parallel.
+            Promote when IsOutranked(election, usual) => Obsolescence.Outranked,
+            Promote when !(promotesBest && SpreadsLoad) && IsReordered(usual) => Obsolescence.Reordered,
+
+            // A call that must open no request is exempt, because its replacement could open one.
+            Promote when promotesBest && !SpreadsLoad && !OpensNoRequest && OthersHavePromoted(election, usual) =>
+                Obsolescence.MissedPromotions,
+            Promote when promotesBest && YieldsToResponsive(state, election, tracker) => Obsolescence.BestIsStarved,
+
+            _ => Obsolescence.None,
         };
     }
 
-    /// <summary>
-    /// Concurrent promotions count as a change of order among equal candidates, even if together they restore it. They never affect a
-    /// request that has approvals.
-    /// </summary>
-    public bool MayHaveBeenReordered(ElectionState election, IReadOnlyList<RankedCandidate> candidates) =>
-        EarlierPromotions < Load.Promotions
-        && election.Request is not { Approvals.Count: > 0 }
-        && candidates.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < candidates.Count;
+    private bool HasSameCandidates(IReadOnlyList<RankedCandidate> usual) =>
+        usual.Count == Candidates.Length && usual.All(candidate => Candidates.Contains(candidate.Session));
 
-    /// <summary>A promotion in any election can reorder equal candidates, which must not void the verdicts of all the others.</summary>
-    private bool DiffersOnlyInTies(ElectionState election, IReadOnlyList<RankedCandidate> candidates)
+    private bool IsReordered(IReadOnlyList<RankedCandidate> usual) =>
+        !Candidates.SequenceEqual(usual.Select(candidate => candidate.Session));
+
+    /// <summary>Whether the offered order is wrong even if every tie of priority and position is broken in its favor.</summary>
+    private bool IsOutranked(ElectionState election, IReadOnlyList<RankedCandidate> usual)
     {
-        var ranked = candidates
+        var ranked = usual
             .OrderByDescending(candidate => (candidate.Priority, candidate.Position))
             .ThenBy(candidate => Offered.IndexOf(candidate.Session));
         var ordered = PromotionRules.InOrder(election, new Ranking([.. ranked], []));
-        return Offered.SequenceEqual(ordered.Select(candidate => candidate.Session));
+        return !Offered.SequenceEqual(ordered.Select(candidate => candidate.Session));
     }
 
-    private bool HasOrder(IEnumerable<RankedCandidate> candidates) =>
-        Candidates.SequenceEqual(candidates.Select(candidate => candidate.Session));
+    /// <summary>
+    /// Whether overlapping calls have promoted since this one started, and some candidates are equal. That counts as a change of their
+    /// order, even if the promotions together restore it. It never affects a request that has approvals.
+    /// </summary>
+    private bool OthersHavePromoted(ElectionState election, IReadOnlyList<RankedCandidate> usual) =>
+        EarlierPromotions < Load.Promotions
+        && election.Request is not { Approvals.Count: > 0 }
+        && usual.DistinctBy(candidate => (candidate.Priority, candidate.Position)).Count() < usual.Count;
+
+    /// <summary>Whether the first offered candidate is starved, and the one that is best now is not.</summary>
+    private bool YieldsToResponsive(ClusterState state, ElectionState election, ICandidateTracker tracker) =>
+        tracker.IsStarved(Offered[0]) && !PromotionRules.InOrder(election, Ranking.Of(state, election, tracker))[0].IsStarved;
 }

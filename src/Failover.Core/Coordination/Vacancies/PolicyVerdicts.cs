@@ -29,7 +29,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
     public bool IsWaiting(ElectionState election) =>
         _latest.GetValueOrDefault(election.Name) is { Verdict.Kind: PromotionVerdictKind.Wait } evaluation
-        && evaluation.IsAbout(election, InputOf(context.State, election));
+        && IsCurrent(context.State, election, evaluation, InputOf(context.State, election));
 
     /// <summary>Returns the verdict for the election's current candidates, or null while the policy is deciding.</summary>
     /// <remarks>A verdict that promotes always names its member.</remarks>
@@ -123,24 +123,8 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         _repeats.StartDue(evaluation => TryRepeat(state, evaluation));
     }
 
-    private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input)
-    {
-        if (!evaluation.IsAbout(election, input) || NeedsRetry(election, evaluation, input))
-        {
-            return false;
-        }
-
-        // A best candidate that has become starved yields to a responsive one, which the policy must check first.
-        return evaluation.Verdict is not { Kind: PromotionVerdictKind.Promote, Member: null }
-            || !candidates.IsStarved(evaluation.Offered[0])
-            || PromotionRules.InOrder(election, Ranking.Of(state, election, candidates))[0].IsStarved;
-    }
-
-    /// <summary>The call may have failed only because the concurrent calls that promoted held all the connections.</summary>
-    private static bool NeedsRetry(ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
-        evaluation is { IsRunning: false, Verdict.Kind: PromotionVerdictKind.RequireApproval }
-        && election.Request is not null
-        && evaluation.MayHaveBeenReordered(election, input);
+    private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
+        evaluation.FindObsolescence(state, election, input, candidates) == Obsolescence.None;
 
     /// <summary>Returns the verdict that promotes the policy's choice, or replaces it if an operator has rejected that session.</summary>
     private PromotionVerdict? ResolveChoice(ClusterState state, ElectionState election, PolicyEvaluation evaluation, string choice)
@@ -203,7 +187,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         if (state.Elections.GetValueOrDefault(evaluation.Election) is { IsVacant: true, Pause: null } election)
         {
             var input = InputOf(state, election);
-            if (evaluation.IsAbout(election, input))
+            if (IsCurrent(state, election, evaluation, input))
             {
                 Start(state, election, input, evaluation.Verdict);
                 return true;
@@ -218,7 +202,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, PromotionVerdict? wait = null)
     {
         var previous = _latest.GetValueOrDefault(election.Name) is { } latest && latest.Term == election.Term ? latest : null;
-        var isRetry = previous is not null && previous.IsAbout(election, input) && NeedsRetry(election, previous, input);
+        var isRetry = previous?.FindObsolescence(state, election, input, candidates) == Obsolescence.MayHaveBeenCrowdedOut;
         Forget(election.Name);
         if (_pending.Count == 0)
         {
