@@ -6,10 +6,20 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>
-/// Requests and keeps the verdicts of custom policies. A policy that waits is invoked repeatedly, because the coordinator cannot see what
-/// it waits for. Other verdicts do not expire, because a new one could void the approvals of a request.
-/// </summary>
+/// <summary>Requests and keeps the verdicts of custom policies.</summary>
+/// <remarks>
+/// A verdict stands for as long as possible, because a new one could void the approvals of a request. A policy is called again for the
+/// same vacancy only in these cases:
+/// <list type="number">
+/// <item>Its verdict counts as <c>Wait</c>, and <see cref="PolicyRepeats"/> finds the repeat due. No other verdict expires.</item>
+/// <item>The call or its verdict is obsolete. <see cref="PolicyEvaluation.FindObsolescence"/> has the table of those rules.</item>
+/// <item>The channel of the member that evaluates it closes before there is a verdict (<see cref="EndLostCalls"/>).</item>
+/// <item>This member turns out to lack a custom policy, which discards all evaluations (<see cref="RecordMissing"/>).</item>
+/// <item>The coordinator changes, because verdicts are not replicated.</item>
+/// </list>
+/// No call starts while the election is paused or has no eligible candidate. Except for a repeat, a call also waits for the probes of the
+/// old leader, and for room in <see cref="PolicyBatches"/>.
+/// </remarks>
 internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candidates, VacancyEvidence evidence, ElectionScan scan)
 {
     /// <summary>The latest evaluation, by election.</summary>
@@ -136,7 +146,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
 
         // The timeout of a request would promote a candidate that neither the policy nor an operator has checked.
-        var mustWait = election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
+        var mustWait = TimeoutPromotes(election);
         var reason = $"its policy chose {choice}, which an operator has rejected";
         var verdict = mustWait
             ? PromotionVerdict.Wait($"{reason}; choose another candidate with 'failover promote'")
@@ -189,7 +199,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             var input = InputOf(state, election);
             if (IsCurrent(state, election, evaluation, input))
             {
-                Start(state, election, input, evaluation.Verdict);
+                Start(state, election, input, isRepeat: true);
                 return true;
             }
         }
@@ -199,51 +209,68 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         return false;
     }
 
-    private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, PromotionVerdict? wait = null)
+    /// <summary>Calls the policy, and replaces the election's evaluation. <paramref name="isRepeat"/> marks the repeat of a Wait.</summary>
+    private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, bool isRepeat = false)
     {
         var previous = _latest.GetValueOrDefault(election.Name) is { } latest && latest.Term == election.Term ? latest : null;
         var isRetry = previous?.FindObsolescence(state, election, input, candidates) == Obsolescence.MayHaveBeenCrowdedOut;
+        var standingVerdict = isRepeat || isRetry ? previous?.Verdict : null;
+        var spreadsLoad = MaySpreadLoad(election, previous?.Verdict);
+
+        // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
+        var opensNoRequest = isRepeat && TimeoutPromotes(election);
+
         Forget(election.Name);
-        if (_pending.Count == 0)
+        var overlapsOtherCalls = _pending.Count > 0;
+        if (!overlapsOtherCalls)
         {
             _load = new PendingLoad();
         }
 
-        // If the timeout of a request promotes, a Wait that pending load has caused could never be followed by a request.
-        var timeoutPromotes = election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
-
-        // Pending calls must not affect an approved request, or hide the usual best candidate from a policy that did not promote.
-        var spreadsLoad = !timeoutPromotes && previous?.Verdict switch
-        {
-            null => election.Request is null,
-            { Kind: PromotionVerdictKind.Promote, Member: null } => election.Request is not { Approvals.Count: > 0 },
-            _ => false,
-        };
         var ranking = Ranking.Of(state, election, candidates, pending: spreadsLoad ? _load : null);
-        var policy = election.Policy.Name;
-        var isMissing = _missingPolicies.Contains(policy);
         var evaluation = new PolicyEvaluation(
             context.NextId(), election.Name, election.Term, election.PolicyRevision, [.. input.Select(candidate => candidate.Session)])
         {
             Offered = [.. PromotionRules.InOrder(election, ranking).Select(candidate => candidate.Session)],
-            Evaluator = isMissing ? FindEvaluator(input) : null,
-            Verdict = isRetry ? previous!.Verdict : wait,
+            Evaluator = _missingPolicies.Contains(election.Policy.Name) ? FindEvaluator(input) : null,
+            Verdict = standingVerdict,
             SpreadsLoad = spreadsLoad,
             SeesPendingLoad = spreadsLoad && input.Any(candidate => _load.Of(candidate.Session.Member) > 0),
             Set = state.FindPartition(election.Name)?.Set,
             Load = _load,
             EarlierPromotions = _load.Promotions,
-
-            // One exception in any repeat would otherwise promote the candidate that the policy has been holding back.
-            OpensNoRequest = wait is not null && timeoutPromotes,
+            OpensNoRequest = opensNoRequest,
         };
-        _load.Add(evaluation.Offered[0].Member, evaluation.Set, spreadsLoad ? 1 : 0);
-        _latest[election.Name] = evaluation;
-        _pending[evaluation.Id] = evaluation;
+        BeginCall(evaluation);
 
         var found = evidence.Collect(state, election, ranking);
-        var about = new PromotionContext(election.Name, election.Term, found, election.History);
-        if (!isMissing)
+        Dispatch(evaluation, election.Policy.Name, new PromotionContext(election.Name, election.Term, found, election.History));
+    }
+
+    /// <summary>Whether a call and the other pending calls count each other as load, given the vacancy's previous verdict.</summary>
+    private static bool MaySpreadLoad(ElectionState election, PromotionVerdict? previous)
+    {
+        // If the timeout of a request promotes, a Wait that pending load has caused could never be followed by a request.
+        if (TimeoutPromotes(election))
+        {
+            return false;
+        }
+
+        // Pending calls must not affect an approved request, or hide the usual best candidate from a policy that did not promote.
+        return previous switch
+        {
+            null => election.Request is null,
+            { Kind: PromotionVerdictKind.Promote, Member: null } => election.Request is not { Approvals.Count: > 0 },
+            _ => false,
+        };
+    }
+
+    private static bool TimeoutPromotes(ElectionState election) => election.Policy.OnRequestTimeout == RequestTimeoutAction.Promote;
+
+    /// <summary>Has this member evaluate the policy or, if it lacks the policy, a candidate.</summary>
+    private void Dispatch(PolicyEvaluation evaluation, string policy, PromotionContext about)
+    {
+        if (!_missingPolicies.Contains(policy))
         {
             context.Output(new CoordinatorOutput.EvaluatePolicy(evaluation.Id, policy, about));
         }
@@ -282,6 +309,16 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         }
     }
 
+    private void BeginCall(PolicyEvaluation evaluation)
+    {
+        _latest[evaluation.Election] = evaluation;
+        _pending[evaluation.Id] = evaluation;
+        if (evaluation.SpreadsLoad)
+        {
+            _load.Add(evaluation.Offered[0].Member, evaluation.Set, 1);
+        }
+    }
+
     private void EndCall(PolicyEvaluation evaluation)
     {
         if (_pending.Remove(evaluation.Id) && evaluation.SpreadsLoad)
@@ -298,6 +335,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         _ => verdict,
     };
 
+    /// <summary>The eligible candidates in their usual order. It ignores starvation, so that a short spike voids no approvals.</summary>
     private IReadOnlyList<RankedCandidate> InputOf(ClusterState state, ElectionState election) =>
         PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
 
