@@ -43,7 +43,7 @@ public sealed class ConcurrentPolicyCallsTests
     [InlineData(32, 5, false)]
     [InlineData(32, 5, true)]
     [InlineData(300, 70, false)]
-    public void A_policy_can_limit_the_leaderships_of_each_member(int partitions, int limit, bool waits)
+    public void First_calls_that_overlap_count_each_other_in_the_leaderships_of_each_member(int partitions, int limit, bool waits)
     {
         var coordinator = CrashedWithPartitions(Own, partitions, "orders");
         var full = waits ? PromotionVerdict.Wait("full") : PromotionVerdict.RequireApproval("full");
@@ -51,6 +51,19 @@ public sealed class ConcurrentPolicyCallsTests
         Run(coordinator, context => context.Evidence.Candidates[0].Leaderships < limit ? PromotionVerdict.Promote() : full);
 
         Assert.Equal((limit, limit), SharesOf(coordinator));
+    }
+
+    [Fact]
+    public void Repeated_calls_do_not_count_each_other_and_can_exceed_a_limit_on_the_leaderships()
+    {
+        var coordinator = CrashedWithPartitions(Own, 24, "orders");
+        coordinator.Execute(new OperatorCommand.DrainMember("c", By("drain")));
+        Run(coordinator, 0, 1_000, (_, _) => PromotionVerdict.Wait("the database is down"));
+
+        Run(coordinator, context =>
+            context.Evidence.Candidates[0].Leaderships < 5 ? PromotionVerdict.Promote() : PromotionVerdict.Wait("full"));
+
+        Assert.Equal((24, 0), SharesOf(coordinator));
     }
 
     [Fact]
