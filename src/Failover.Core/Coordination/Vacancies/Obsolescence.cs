@@ -15,7 +15,7 @@ internal enum Obsolescence
     /// <summary>A candidate has become eligible or ineligible, or has another session.</summary>
     CandidatesChanged,
 
-    /// <summary>The candidates have another order, if only because a promotion elsewhere has changed the load of equal ones.</summary>
+    /// <summary>The candidates have another order, even if the only cause is that the load of equal ones has changed.</summary>
     Reordered,
 
     /// <summary>Priorities, positions or a handover contradict the order that the policy was given.</summary>

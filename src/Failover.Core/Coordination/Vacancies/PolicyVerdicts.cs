@@ -39,14 +39,14 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     /// <summary>Whether the latest verdict about this vacancy is <c>Wait</c>.</summary>
     public bool IsWaiting(ElectionState election) =>
         _latest.GetValueOrDefault(election.Name) is { Verdict.Kind: PromotionVerdictKind.Wait } evaluation
-        && IsCurrent(context.State, election, evaluation, InputOf(context.State, election));
+        && IsCurrent(context.State, election, evaluation, UsualOrderOf(context.State, election));
 
     /// <summary>Returns the verdict for the election's current candidates, or null while the policy is deciding.</summary>
     /// <remarks>A verdict that promotes always names its member.</remarks>
     public PromotionVerdict? GetOrRequest(ClusterState state, ElectionState election)
     {
-        var input = InputOf(state, election);
-        if (_latest.TryGetValue(election.Name, out var evaluation) && IsCurrent(state, election, evaluation, input))
+        var usual = UsualOrderOf(state, election);
+        if (_latest.TryGetValue(election.Name, out var evaluation) && IsCurrent(state, election, evaluation, usual))
         {
             return evaluation.Verdict is { Kind: PromotionVerdictKind.Promote } promote
                 ? ResolveChoice(state, election, evaluation, promote.Member ?? evaluation.Offered[0].Member)
@@ -59,7 +59,7 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             return null;
         }
 
-        Start(state, election, input);
+        Start(state, election, usual);
         return _latest[election.Name].Verdict;
     }
 
@@ -133,8 +133,8 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
         _repeats.StartDue(evaluation => TryRepeat(state, evaluation));
     }
 
-    private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> input) =>
-        evaluation.FindObsolescence(state, election, input, candidates) == Obsolescence.None;
+    private bool IsCurrent(ClusterState state, ElectionState election, PolicyEvaluation evaluation, IReadOnlyList<RankedCandidate> usual) =>
+        evaluation.FindObsolescence(state, election, usual, candidates) == Obsolescence.None;
 
     /// <summary>Returns the verdict that promotes the policy's choice, or replaces it if an operator has rejected that session.</summary>
     private PromotionVerdict? ResolveChoice(ClusterState state, ElectionState election, PolicyEvaluation evaluation, string choice)
@@ -168,13 +168,13 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
             return false;
         }
 
-        var input = InputOf(state, election);
-        if (input.Count == 0 || (_latest.TryGetValue(name, out var latest) && IsCurrent(state, election, latest, input)))
+        var usual = UsualOrderOf(state, election);
+        if (usual.Count == 0 || (_latest.TryGetValue(name, out var latest) && IsCurrent(state, election, latest, usual)))
         {
             return false;
         }
 
-        Start(state, election, input);
+        Start(state, election, usual);
         return true;
     }
 
@@ -196,10 +196,10 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
         if (state.Elections.GetValueOrDefault(evaluation.Election) is { IsVacant: true, Pause: null } election)
         {
-            var input = InputOf(state, election);
-            if (IsCurrent(state, election, evaluation, input))
+            var usual = UsualOrderOf(state, election);
+            if (IsCurrent(state, election, evaluation, usual))
             {
-                Start(state, election, input, isRepeat: true);
+                Start(state, election, usual, isRepeat: true);
                 return true;
             }
         }
@@ -210,10 +210,10 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     }
 
     /// <summary>Calls the policy, and replaces the election's evaluation. <paramref name="isRepeat"/> marks the repeat of a Wait.</summary>
-    private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> input, bool isRepeat = false)
+    private void Start(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> usual, bool isRepeat = false)
     {
         var previous = _latest.GetValueOrDefault(election.Name) is { } latest && latest.Term == election.Term ? latest : null;
-        var isRetry = previous?.FindObsolescence(state, election, input, candidates) == Obsolescence.MayHaveBeenCrowdedOut;
+        var isRetry = previous?.FindObsolescence(state, election, usual, candidates) == Obsolescence.MayHaveBeenCrowdedOut;
         var standingVerdict = isRepeat || isRetry ? previous?.Verdict : null;
         var spreadsLoad = MaySpreadLoad(election, previous?.Verdict);
 
@@ -229,13 +229,13 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
 
         var ranking = Ranking.Of(state, election, candidates, pending: spreadsLoad ? _load : null);
         var evaluation = new PolicyEvaluation(
-            context.NextId(), election.Name, election.Term, election.PolicyRevision, [.. input.Select(candidate => candidate.Session)])
+            context.NextId(), election.Name, election.Term, election.PolicyRevision, [.. usual.Select(candidate => candidate.Session)])
         {
             Offered = [.. PromotionRules.InOrder(election, ranking).Select(candidate => candidate.Session)],
-            Evaluator = _missingPolicies.Contains(election.Policy.Name) ? FindEvaluator(input) : null,
+            Evaluator = _missingPolicies.Contains(election.Policy.Name) ? FindEvaluator(usual) : null,
             Verdict = standingVerdict,
             SpreadsLoad = spreadsLoad,
-            SeesPendingLoad = spreadsLoad && input.Any(candidate => _load.Of(candidate.Session.Member) > 0),
+            SeesPendingLoad = spreadsLoad && usual.Any(candidate => _load.Of(candidate.Session.Member) > 0),
             Set = state.FindPartition(election.Name)?.Set,
             Load = _load,
             EarlierPromotions = _load.Promotions,
@@ -336,10 +336,10 @@ internal sealed class PolicyVerdicts(TermContext context, CandidateTracker candi
     };
 
     /// <summary>The eligible candidates in their usual order. It ignores starvation, so that a short spike voids no approvals.</summary>
-    private IReadOnlyList<RankedCandidate> InputOf(ClusterState state, ElectionState election) =>
+    private IReadOnlyList<RankedCandidate> UsualOrderOf(ClusterState state, ElectionState election) =>
         PromotionRules.InOrder(election, Ranking.Of(state, election, candidates, ignoresStarvation: true));
 
-    private Link? FindEvaluator(IReadOnlyList<RankedCandidate> input) => input
+    private Link? FindEvaluator(IReadOnlyList<RankedCandidate> usual) => usual
         .Select(candidate => candidate.Session)
         .OrderBy(candidates.IsStarved)
         .Select(context.Links.Of)
