@@ -12,6 +12,7 @@ namespace Failover.ReleaseTests.Compatibility;
 public sealed class ReleasedDataTests
 {
     private const string Election = "dispatcher";
+    private const int RetainedAuditRecords = 1_000;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -27,6 +28,7 @@ public sealed class ReleasedDataTests
     [InlineData("f673af52", "n1", "n2", "n3")]
     [InlineData("f6bd6701", "n1", "n2", "n3")]
     [InlineData("da3a4b6b", "n1", "n2", "n3")]
+    [InlineData("3a987f5c", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -39,12 +41,14 @@ public sealed class ReleasedDataTests
         {
             var operations = member.Host.Services.GetRequiredService<IFailoverOperations>();
             await cluster.WaitUntilAsync(() => operations.Status.AuditCount > stored.AuditCount, () => $"{member.Name} has not caught up");
-            var (status, records) = (operations.Status, operations.ReadAudit(after: 0, most: (int)stored.AuditCount));
+            var (status, retained) = (operations.Status, operations.ReadAudit(after: 0, most: RetainedAuditRecords));
+            AuditRecord[] records = [.. retained.TakeWhile(record => record.Number <= stored.AuditCount)];
 
             Assert.Equal(voters, status.Members.Where(voter => !voter.IsJoined).Select(voter => voter.Name));
             Assert.Equal(Drains(stored), Drains(status));
             Assert.Equal(Settings(stored), Settings(status));
-            Assert.Equal((stored.AuditCount, stored.AuditHead), (records.Count, records[^1].Hash));
+            Assert.Equal(Math.Min(retained[^1].Number, RetainedAuditRecords), retained.Count);
+            Assert.Equal((stored.AuditCount, stored.AuditHead), (records[^1].Number, records[^1].Hash));
             Assert.Null(AuditChain.FirstBroken(records));
             Assert.Contains(records, record => record is { Actor: "ann", Reason: "round 3, Grüße" });
         }
@@ -77,6 +81,7 @@ public sealed class ReleasedDataTests
     [InlineData("f673af52")]
     [InlineData("f6bd6701")]
     [InlineData("da3a4b6b")]
+    [InlineData("3a987f5c")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));

@@ -28,8 +28,9 @@ internal static class Releases
     public const string V1_5 = "a21f9a1b29b5433b89099f3b83ebcb62aa1ab403";
     public const string V1_6 = "f673af52d752e3fca0606638d8dc799591e3049d";
     public const string V1_7 = "f6bd6701178ca4d8f2fe8ddb65e2250c07dd7781";
+    public const string V1_8 = "da3a4b6b393a7ffd4ee0b077412253c3adf5f5ba";
 
     /// <summary>The baseline of package validation. .ci/testbed/install.sh reads the commit from this declaration.</summary>
-    public const string Latest = "da3a4b6b393a7ffd4ee0b077412253c3adf5f5ba";
-    public const string LatestVersion = "1.8.0";
+    public const string Latest = "3a987f5c2d9b7906c9c4cb8928962c124213d03f";
+    public const string LatestVersion = "1.9.0";
 }
