@@ -17,6 +17,7 @@ internal sealed class StuckServiceGuard(
 {
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
     private bool _hasStoppedHost;
+    private Action? _logHostStop;
 
     /// <summary>Whether a stuck service has caused the host's shutdown.</summary>
     public bool HasStoppedHost => Volatile.Read(ref _hasStoppedHost);
@@ -45,6 +46,9 @@ internal sealed class StuckServiceGuard(
         }
     }
 
+    /// <summary>Logs the stop of the host once, if <see cref="ReplaceLeader"/> has requested it.</summary>
+    public void LogHostStop() => Interlocked.Exchange(ref _logHostStop, null)?.Invoke();
+
     /// <summary>Terminates the process after the timeout, or before its session can expire, unless the term's services end first.</summary>
     private void EndTerm(ServiceRun run, string reason, TimeSpan timeout)
     {
@@ -66,8 +70,8 @@ internal sealed class StuckServiceGuard(
 
         // A callback can block the host's stop. Meanwhile, a new session would let a successor start alongside the stuck service.
         driver.BeginShutdown();
-        _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term, reason);
         host.Stop($"Leader service {run.Service} is stuck.");
+        _logHostStop = () => _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term, reason);
     }
 
     private void TerminateAt(Func<long?> due, ServiceRun run, string problem) => watchdog.Watch(

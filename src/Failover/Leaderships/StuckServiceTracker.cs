@@ -100,6 +100,9 @@ internal sealed class StuckServiceTracker(
 
             ApplyActions(entries);
             Report(entries);
+
+            // Log last, because a logger that blocks may be why the service is stuck, and must not prevent the stop or the report.
+            guard.LogHostStop();
         }
     }
 

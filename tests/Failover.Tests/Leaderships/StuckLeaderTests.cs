@@ -39,6 +39,21 @@ public sealed class StuckLeaderTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_host_is_stopped_and_the_service_is_reported_even_if_the_logger_blocks()
+    {
+        await BecomeStuckAsync();
+        var reported = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _harness.Logs.When("stopping the host", () => reported.SetResult(
+            _harness.Lifetime.StopRequested.Wait(TimeSpan.FromSeconds(20)) && _harness.Driver.Stuck is [{ Service.IsOverdue: true }]));
+
+        await BecomeUnhealthyAsync();
+        await PollAfterAsync(StuckServiceTracker.Interval);
+
+        Assert.True(await reported.Task.SoonAsync());
+        Assert.Single(_harness.Logs.Of(1213));
+    }
+
+    [Fact]
     public async Task A_service_that_ends_during_the_stop_is_not_terminated()
     {
         await BecomeStuckAsync();
