@@ -14,17 +14,23 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     /// <summary>The maximum CPU usage of all members together, in cores, that counts as idle.</summary>
     private const double IdleShare = 0.4;
 
+    /// <summary>The maximum CPU usage, in cores, of one standby that processes tasks and has finished compiling.</summary>
+    private const double WarmStandbyShare = 0.25;
+
     /// <summary>The sampling interval, which is longer than any pause within a warm-up.</summary>
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RestartWarmUpTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Runs the demo and returns true if every invariant held.</summary>
     public async Task<bool> RunAsync()
     {
         var faults = new FaultInjector(cluster, narrator);
         await StartAsync(faults);
-        await WarmUpAsync();
+        narrator.Say("Waiting a few seconds for the members to warm up.");
+        await SettleAsync();
+        await WaitForWarmUpAsync(cluster.Names, IdleShare, WaitTimeout);
         await using var feed = new TaskFeed(cluster.Store, TasksPerSecond, HashRounds);
         feed.Start();
 
@@ -34,7 +40,7 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
             ("The leader is killed", faults.KillLeaderAsync),
             ("The leader hangs", faults.PauseLeaderAsync),
             ("The leader is stopped for maintenance", faults.StopLeaderAsync),
-            ("The coordinator is killed", () => faults.KillCoordinatorAsync(restart: false)),
+            ("The coordinator is killed", () => KillCoordinatorAsync(faults, restarted: outcomes[^1].From)),
         })
         {
             await SettleAsync();
@@ -64,25 +70,32 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
         narrator.Tell(at, cluster.Records.Lines);
     }
 
+    private async Task<FaultOutcome> KillCoordinatorAsync(FaultInjector faults, string restarted)
+    {
+        // The next coordinator needs this member's vote. If it is still compiling, the election can take longer than the leader's lease.
+        narrator.Say($"Waiting up to {RestartWarmUpTimeout.TotalSeconds} s for {restarted} to warm up after its restart.");
+        await WaitForWarmUpAsync([restarted], WarmStandbyShare, RestartWarmUpTimeout);
+        return await faults.KillCoordinatorAsync(restart: false);
+    }
+
     /// <summary>
     /// Waits until the members have JIT-compiled the failover path, which they do soon after startup. They share this machine's CPUs, so a
     /// fault during the warm-up would only measure CPU contention.
     /// </summary>
-    private async Task WarmUpAsync()
+    private async Task WaitForWarmUpAsync(IReadOnlyList<string> members, double maxCores, TimeSpan timeout)
     {
-        narrator.Say("Waiting a few seconds for the members to warm up.");
-        await SettleAsync();
-        for (var waited = TimeSpan.Zero; waited < WaitTimeout; waited += SampleInterval)
+        var limit = Task.Delay(timeout, TimeProvider.System);
+        while (!limit.IsCompleted)
         {
             var before = ProcessorTime();
-            await Task.Delay(SampleInterval, TimeProvider.System);
-            if (ProcessorTime() - before < SampleInterval * IdleShare)
+            await Task.WhenAny(limit, Task.Delay(SampleInterval, TimeProvider.System));
+            if (ProcessorTime() - before < SampleInterval * maxCores)
             {
                 return;
             }
         }
 
-        TimeSpan ProcessorTime() => cluster.Names.Select(cluster.Member).Where(member => !member.HasExited)
+        TimeSpan ProcessorTime() => members.Select(cluster.Member).Where(member => !member.HasExited)
             .Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
     }
 
