@@ -8,9 +8,9 @@ namespace Failover;
 /// The policy is invoked again 5 s after <see cref="PromotionVerdict.Wait"/>. Any other verdict stands until the eligible candidates, their
 /// order, the election's policy or the coordinator changes. The election has no leader while the policy is deciding. If it throws or
 /// exceeds the policy timeout (5 s), that counts as <see cref="PromotionVerdict.RequireApproval"/>, with the failure as the reason.
-/// Except under <see cref="RequestTimeoutAction.Promote"/>, concurrent calls count each other as load, so that <c>Promote()</c> spreads the
-/// work and survives a change of load. If such a call requires approval, the policy may be invoked once more with the actual load before
-/// the request opens.
+/// Except under <see cref="RequestTimeoutAction.Promote"/>, concurrent first calls count each other as load, so that <c>Promote()</c>
+/// spreads the work and survives a change of load. If such a call requires approval, the policy may be invoked once more with the actual
+/// load before the request opens.
 /// </remarks>
 public interface IPromotionPolicy
 {
