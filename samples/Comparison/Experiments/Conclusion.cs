@@ -22,7 +22,7 @@ internal static class Conclusion
         if (experiment.IsSurprise)
         {
             return experiment.Fault.Kind == FaultKind.KillLeader
-                ? "This time, yes: a refused connection identifies a crash. A freeze and a partition would have looked alike."
+                ? "This time, yes: its connection closed, and a new one was refused. A freeze and a partition would have looked alike."
                 : "No. A freeze and a partition produce the same evidence, and only a crash is certain. How sure were you?";
         }
 
@@ -48,7 +48,7 @@ internal static class Conclusion
         return experiment.Fault.Kind switch
         {
             FaultKind.KillLeader =>
-                "A refused connection proves that the process has exited. What can an operator add to that evidence?",
+                "The leader’s connection closed, and a new one was refused. What can an operator add to that proof of a crash?",
             FaultKind.HangLeader or FaultKind.HangWriting or FaultKind.CutLeader or FaultKind.FlapLeader when !isReplaced => TooShort,
             FaultKind.HangLeader when experiment.Seconds > ExperimentFigures.FalseWithinSeconds =>
                 $"The leader was away for {experiment.Seconds} s, so replacing it was right. Could you have known that?",
@@ -92,8 +92,8 @@ internal static class Conclusion
         }
 
         return replays.Any(replay => replay.HadTimerOrPreVote)
-            ? "No. A refused connection started the election at once. Only a later round had a timer or a pre-vote."
-            : "No. A refused connection proved the crash, so the members skipped the timer and the pre-vote.";
+            ? "No. The confirmed crash started the election at once. Only a later round had a timer or a pre-vote."
+            : "No. Its connection closed, and a new one was refused, so the members skipped the timer and the pre-vote.";
     }
 
     private static string? OfLateWrites(IReadOnlyList<ExperimentFigures> figures, bool isOverdue)

@@ -6,7 +6,7 @@ public enum VacancyCause
     /// <summary>The election is new and has never had a leader.</summary>
     FirstElection,
 
-    /// <summary>The leader's process crashed: its host refused a connection to its address.</summary>
+    /// <summary>The leader's process crashed: its connection closed, and a new one was refused or reached another process.</summary>
     CrashConfirmed,
 
     /// <summary>The leader did not renew its lease in time.</summary>

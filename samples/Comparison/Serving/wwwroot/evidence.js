@@ -34,7 +34,7 @@ export function summaryOf({ evidence, why }, isSecret) {
   if (evidence.cause === 'CrashConfirmed')
     return `${who} crashed: its process has exited${evidence.oldLeaderAddress === 'Answers' ? ', and a new one is starting' : ''}.`;
   const state = {
-    Refuses: `${who} is down: its address refuses connections.`,
+    Refuses: `${who} is probably down: its address refuses connections.`,
     Silent: `${who} does not respond: it may be dead, frozen or partitioned.`,
     Answers: `${who} responds, so its process may be alive.`,
   }[evidence.oldLeaderAddress] ?? `${who} is no longer the leader: ${causes[evidence.cause] ?? evidence.cause}.`;
