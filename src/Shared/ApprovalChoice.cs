@@ -54,23 +54,26 @@ internal static class ApprovalChoice
         && election.PassedOver.All(passed => passed.Session != candidate.Session));
 
     /// <summary>Names the ways out of the first split, and counts the others. Null if no request is split.</summary>
+    /// <remarks>A paused election is left out, because it must be resumed first.</remarks>
     public static string? DescribeSplits(IEnumerable<ElectionStatus> elections)
     {
-        if (elections.Where(election => election.Request is { } request && IsSplit(request)).ToArray() is not [var first, .. var others])
+        var splits = elections.Where(election => election is { Request: { } request, Pause: null } && IsSplit(request));
+        if (splits.ToArray() is not [var first, .. var others])
         {
             return null;
         }
 
         var more = others.Length == 0 ? "" : $" The same applies to {CountText.Of(others.Length, "other request")}.";
-        return DescribeSplit(first.Request!, HasOtherCandidate(first)) + more;
+        return DescribeSplit(first.Request!, HasOtherCandidate(first), ApprovalOverride.Of(first)) + more;
     }
 
     /// <summary>Names the ways out of a split. After a rejection, a new request opens only if there is another candidate.</summary>
-    public static string DescribeSplit(PromotionRequest request, bool hasOtherCandidate)
+    public static string DescribeSplit(PromotionRequest request, bool hasOtherCandidate, ApprovalOverride lowering)
     {
+        var restoration = string.Join(" and ", lowering.Restore(request.Election).Select(command => $"'{command}'"));
         var otherwise = hasOtherCandidate
             ? $"run 'failover reject {request.Election} --reason TEXT', and agree on one candidate in the request that follows"
-            : $"lower the required approvals with 'failover policy set {request.Election} --approvals 1 --reason TEXT'";
+            : $"{lowering.Warning}: run '{ApprovalOverride.Lower(request.Election)}', and then restore the policy with {restoration}";
         return $"The approvals in {ElectionNames.Display(request.Election)} are split between candidates, and do not add up. " +
             $"An operator who has not approved can run 'failover approve {request.Election} --candidate {Offered(request)}'. " +
             $"Otherwise, {otherwise}.";

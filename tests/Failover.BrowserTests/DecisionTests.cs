@@ -38,13 +38,14 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         var page = new OperatorPage(view);
         var first = await ProposedAsync(page);
         await page.OpenDialogAsync("reject");
-        await Expect(page.Dialog).ToContainTextAsync($"{first} is not proposed again during this vacancy.");
+        await Expect(page.Dialog).ToContainTextAsync($"{first} is not proposed again during this vacancy, unless it restarts.");
         await page.ReasonAsync("its battery is old");
         await page.SubmitAsync("Reject", $"{first} is not proposed again during this vacancy");
 
         var second = Assert.Single(_candidates, name => name != first);
         await Expect(page.Request.GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = $"Approve {second}" })).ToBeVisibleAsync();
-        await Expect(page.Election).ToContainTextAsync("is not proposed again: rejected by anonymous: its battery is old.");
+        await Expect(page.Election).ToContainTextAsync(
+            "is not proposed again unless it restarts: rejected by anonymous: its battery is old.");
         await Expect(page.Audit("request-rejected", $"request {_request}")).ToContainTextAsync(new Regex("anonymous · [^;]+; its battery is old$"));
         await page.OpenDialogAsync("approve");
         await page.SubmitAsync("Approve", $"{second} leads in term {_term}");

@@ -23,7 +23,8 @@ internal sealed class CommandRoutes(ManagementApi api)
             IsForced = body => body.Force,
         }, BulkForms.Approve),
         .. Both(new CommandDefinition<RejectBody>("reject", HttpJson.Of<RejectBody>(), ReasonRule.Required,
-            "Rejects a specific revision of a promotion request. The candidate is not proposed again during this vacancy.",
+            "Rejects a specific revision of a promotion request. " +
+            "The candidate is not proposed again during this vacancy, unless it restarts.",
             (name, body, by) => new OperatorCommand.Reject(name, body.Request, body.Revision, by)), BulkForms.Reject),
         .. Both(new CommandDefinition<PromoteBody>("promote", HttpJson.Of<PromoteBody>(), ReasonRule.Required,
             "Promotes a member without a promotion request. With 'force', a live leader is deposed first.",

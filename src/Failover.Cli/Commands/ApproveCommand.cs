@@ -118,19 +118,28 @@ internal sealed class ApproveCommand : DecisionCommand
             return null;
         }
 
-        return new CliException(ExitCode.Conflict, "There is no eligible candidate to approve.")
+        if (RejectionAdvice.Of(election) is not null)
+        {
+            const string Message = "The request proposes no candidate, so you must name one with --candidate.";
+            return NotEligible(request, Message, VacancyView.Advise(call.Printer, election));
+        }
+
+        return NotEligible(
+            request,
+            "There is no eligible candidate to approve.",
+            $"First {ApprovalText.CandidateStep}, then approve again.",
+            "Or choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
+            $"See why: failover explain {call.Printer.ArgumentsOf(request.Election)}");
+    }
+
+    private static CliException NotEligible(PromotionRequest request, string message, params string[] next) =>
+        new(ExitCode.Conflict, message)
         {
             Outcome = OperatorOutcome.NotEligible,
             Election = request.Election,
             Request = request.Number,
-            Next =
-            [
-                $"First {ApprovalText.CandidateStep}, then approve again.",
-                "Or choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
-                $"See why: failover explain {call.Printer.ArgumentsOf(request.Election)}",
-            ],
+            Next = next,
         };
-    }
 
     protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed)
     {

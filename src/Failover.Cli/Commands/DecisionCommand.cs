@@ -90,11 +90,7 @@ internal abstract class DecisionCommand : ElectionCommand
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
-                Next =
-                [
-                    $"Now: {ElectionView.Headline(election).Text}.",
-                    .. VacancyView.NextStep(call.Printer, election) is { } next ? [next] : Array.Empty<string>(),
-                ],
+                Next = [$"Now: {ElectionView.Headline(election).Text}.", .. VacancyView.Advise(call.Printer, election)],
             };
         }
 

@@ -136,11 +136,11 @@ internal abstract class ElectionCommand : ClusterCommand
 
     /// <summary>Returns the next steps for the election's current state.</summary>
     protected virtual IReadOnlyList<string> Advise(Call call, Plan plan, CliException error, ElectionStatus election) =>
-        [NextStepOf(call, election)];
+        NextStepsOf(call, election);
 
     /// <summary>Whether the election has a leader that one operator cannot replace, by a handover or by force.</summary>
     protected static bool NeedsSeveralOperators(ElectionStatus election) =>
-        election is { Leader: not null, Policy: { Name: not PromotionPolicy.AutomaticName, Approvals: > 1 } };
+        election.Leader is not null && ApprovalOverride.IsNeeded(election.Policy);
 
     /// <summary>Returns the steps that replace the leader of an election that <see cref="NeedsSeveralOperators"/>.</summary>
     protected IReadOnlyList<string> AdviseResignation(Call call, ElectionStatus election)
@@ -163,7 +163,7 @@ internal abstract class ElectionCommand : ClusterCommand
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
-                Next = [$"Now: {ElectionView.Headline(election).Text}.", NextStepOf(call, election)],
+                Next = [$"Now: {ElectionView.Headline(election).Text}.", .. NextStepsOf(call, election)],
             };
         }
     }
@@ -277,8 +277,10 @@ internal abstract class ElectionCommand : ClusterCommand
         }
     }
 
-    private static string NextStepOf(Call call, ElectionStatus election) =>
-        VacancyView.NextStep(call.Printer, election) ?? $"See why: failover explain {call.Printer.ArgumentsOf(election.Name)}";
+    private static string[] NextStepsOf(Call call, ElectionStatus election) =>
+        VacancyView.Advise(call.Printer, election) is [_, ..] steps
+            ? steps
+            : [$"See why: failover explain {call.Printer.ArgumentsOf(election.Name)}"];
 
     /// <summary>Returns the outage, if any. It replaces other advice, because a member without a majority has stale state.</summary>
     private static async Task<string?> FindOutageAsync(Call call, CancellationToken cancellationToken)

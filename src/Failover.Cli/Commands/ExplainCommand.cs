@@ -95,10 +95,12 @@ internal sealed class ExplainCommand : CliCommand
         call.Printer.Line(ElectionNames.DisplayIn(explanation.Summary));
         foreach (var detail in explanation.Details)
         {
-            call.Printer.Line("- ", ElectionNames.DisplayIn(detail));
+            call.Printer.Line(["- ", .. Advice.PiecesOf(ElectionNames.DisplayIn(detail))]);
         }
 
-        if (explanation.NextStep is { } next && !next.StartsWith("explain ", StringComparison.Ordinal))
+        if (explanation.NextStep is { } next
+            && !next.StartsWith("explain ", StringComparison.Ordinal)
+            && !explanation.Details.Any(detail => detail.EndsWith($"failover {next}", StringComparison.Ordinal)))
         {
             call.Printer.Line("Next step: ", Piece.Command(VacancyView.CommandOf(call.Printer, explanation.Election, next)));
         }

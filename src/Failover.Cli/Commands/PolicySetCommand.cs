@@ -39,11 +39,23 @@ internal sealed class PolicySetCommand : PolicyCommand
                 $"To require approval, use --name {PromotionPolicy.OperatorApprovedName}."));
         }
 
-        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : Selector.WordsOf(call).ToString();
+        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : LastingSelectionOf(call).ToString();
         call.Printer.Line(
             Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
             Piece.Command($"failover policy reset {selection} --reason TEXT"));
+        if (elections.Any(election => election.IsPolicySetByOperator))
+        {
+            call.Printer.Line(Piece.Warning(
+                "That also discards an operator's earlier override. To undo only this change, set the current values again."));
+        }
     }
 
     protected override string PromptFor(string elections) => $"Change the policy of {elections}?";
+
+    /// <summary>By the time of the reset, a state such as <c>vacant</c> would no longer select these elections.</summary>
+    private SelectionWords LastingSelectionOf(Call call)
+    {
+        var selection = Selector.WordsOf(call) with { State = null };
+        return selection.IsEmpty ? selection with { Argument = "*" } : selection;
+    }
 }

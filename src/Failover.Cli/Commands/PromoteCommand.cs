@@ -36,11 +36,18 @@ internal sealed class PromoteCommand : ElectionCommand
         new(count => $"Promote {CandidateOf(call)} in {count}?", "promoted", "not vacant");
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) =>
-        BulkStep.Of(BulkForms.Promote, new BulkPromoteBody { Candidate = CandidateOf(call, election)! }, election);
+        BulkStep.Of(BulkForms.Promote, new BulkPromoteBody { Candidate = CandidateOf(call, election)! }, election) is { } step
+            ? step with { Objection = FindObjection(call, election) }
+            : null;
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {
         var candidate = CandidateOf(call, election)!;
+        if (election.Leader?.Member != candidate && FindObjection(call, election) is { } objection)
+        {
+            throw objection;
+        }
+
         if (call.Get(_term) is { } given)
         {
             return MakePlan(call, election.Name, candidate, given);
@@ -113,6 +120,24 @@ internal sealed class PromoteCommand : ElectionCommand
             ],
             _ => base.Advise(call, plan, error, election),
         };
+
+    /// <summary>A prompt must not offer a promotion that the policy forbids. Without a prompt, the cluster rejects and audits it.</summary>
+    private CliException? FindObjection(Call call, ElectionStatus election)
+    {
+        if (!Change.NeedsConfirmation(call) || !ApprovalOverride.IsNeeded(election.Policy))
+        {
+            return null;
+        }
+
+        var approvals = Words.Number(election.Policy.Approvals);
+        return new CliException(ExitCode.Conflict, $"The policy requires {approvals} approvals, so one operator cannot promote.")
+        {
+            Outcome = OperatorOutcome.Conflict,
+            Election = election.Name,
+            Term = election.Term,
+            Next = election.Leader is null ? VacancyView.Advise(call.Printer, election) : AdviseResignation(call, election),
+        };
+    }
 
     private Plan MakePlan(Call call, string election, string candidate, long term) =>
         MakePlan(call, election, candidate, term, Change.IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");

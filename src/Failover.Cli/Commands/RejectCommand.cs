@@ -12,18 +12,22 @@ internal sealed class RejectCommand() : DecisionCommand(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     protected override BulkWording WordingOf(Call call) => BulkWording.ForRequests(
-        count => $"Reject {count}, each at the revision shown?", "rejected", RequestView.DescribeNone(Selector.MemberOf(call)));
+        count => $"A rejected candidate is not proposed again unless it restarts. Reject {count}, each at the revision shown?",
+        "rejected",
+        RequestView.DescribeNone(Selector.MemberOf(call)));
 
     protected override BulkStep? StepOf(Call call, ElectionStatus election) => BulkStep.Of(BulkForms.Reject, new BulkBody(), election);
 
     protected override void Warn(Call call, IReadOnlyList<ElectionStatus> elections)
     {
         var withoutOther = elections.Where(election => !ApprovalChoice.HasOtherCandidate(election));
-        if (withoutOther.Select(election => ElectionNames.Display(election.Name)).ToArray() is [_, ..] names)
+        foreach (var alike in withoutOther.GroupBy(election => ApprovalOverride.IsNeeded(election.Policy)))
         {
-            call.Printer.Note(Piece.Bad(
-                $"There is no other candidate. {Words.List(names, max: 3)} will have no leader until one is eligible or you promote a " +
-                "member."));
+            var names = Words.List([.. alike.Select(election => ElectionNames.Display(election.Name))], max: 3);
+            var end = alike.Key
+                ? "a candidate starts or restarts, because one operator cannot promote under its policy"
+                : "a candidate starts or restarts, or you promote a member";
+            call.Printer.Note(Piece.Bad($"There is no other candidate. {names} will have no leader until {end}."));
         }
     }
 
@@ -33,7 +37,9 @@ internal sealed class RejectCommand() : DecisionCommand(
             "reject",
             new RejectBody { Request = request, Revision = revision },
             $"Reject request {Words.Number(request)}, revision {Words.Number(revision)}" +
-            (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {ElectionNames.Display(election)}?"));
+            (proposed is null
+                ? "?"
+                : $": {proposed} is not proposed again during this vacancy of {ElectionNames.Display(election)}, unless it restarts?"));
 
     protected override async Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {

@@ -79,7 +79,12 @@ internal sealed class RequestsCommand : CliCommand
         else if (election.Request is { } request)
         {
             RequestView.Print(call.Printer, election, request, call.Clock);
-            if (election.Pause is not null || ApprovalChoice.Alternative([request]) is not null)
+            if (RejectionAdvice.Of(election) is { } rejection)
+            {
+                call.Printer.Line();
+                VacancyView.PrintSteps(call.Printer, VacancyView.StepsOf(call.Printer, election, rejection));
+            }
+            else if (election.Pause is not null || ApprovalChoice.Alternative([request]) is not null)
             {
                 call.Printer.Line();
                 call.Printer.Line("Next step: ", Piece.Command(VacancyView.DecisionOf(call.Printer, election)));

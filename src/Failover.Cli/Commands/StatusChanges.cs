@@ -39,7 +39,7 @@ internal sealed class StatusChanges(Call call, SelectorOptions selector, Cluster
         else if (selector.IsPattern(call) || _watched.Count > 1)
         {
             // The member cannot intersect the argument with --name, but only it has the totals.
-            var selected = StatusSummary.OfSelected(_shown, [.. _watched.Values], showsAll: false);
+            var selected = StatusSummary.OfSelected(_shown, [.. _watched.Values], showsAll: false, hasAllElections: false);
             selected = selected with { Totals = summary.Totals, Warnings = summary.Warnings };
             StatusView.Print(call.Printer, _shown, selected, selector.WordsOf(call), call.Clock);
         }

@@ -19,7 +19,8 @@ internal static class ElectionView
 
         if (election.Request is { } request)
         {
-            var awaited = request.Candidate is null ? "a candidate and then approval" : "approval";
+            var lacksCandidate = request.Candidate is null && RejectionAdvice.Of(election) is null;
+            var awaited = lacksCandidate ? "a candidate and then approval" : "approval";
             notes.Add($"request {Words.Number(request.Number)} awaits {awaited}{ApprovalText.ProgressSuffix([request])}");
         }
 

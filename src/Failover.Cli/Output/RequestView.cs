@@ -13,13 +13,14 @@ internal static class RequestView
         {
             Optional = ["REVISION", "APPROVALS", "OPENED"],
         };
-        foreach (var request in requests)
+        foreach (var election in elections)
         {
+            var request = election.Request!;
             grid.Add(
                 Piece.Strong(Words.Number(request.Number)),
                 Words.Number(request.Revision),
                 ElectionNames.Display(request.Election),
-                Candidate(request),
+                Candidate(election),
                 Approvals(request),
                 Words.Ago(request.OpenedAt, clock),
                 request.IsEscalated ? Piece.Bad($"{DisplayText.Of(request.Why)} (escalated)") : DisplayText.Of(request.Why));
@@ -28,7 +29,7 @@ internal static class RequestView
         printer.Grid(grid);
         PrintNotices(printer, elections);
         printer.Line();
-        if (requests.Any(request => request.Candidate is null))
+        if (elections.Any(election => election.Request!.Candidate is null && RejectionAdvice.Of(election) is null))
         {
             printer.Line(Piece.Warning($"If no candidate is eligible, first {ApprovalText.CandidateStep}."));
         }
@@ -59,7 +60,7 @@ internal static class RequestView
     public static void Summarize(Printer printer, IReadOnlyList<ElectionStatus> elections, SelectionWords selection)
     {
         PromotionRequest[] requests = [.. elections.Select(election => election.Request!)];
-        PrintEssentials(printer, requests);
+        PrintEssentials(printer, elections);
         PrintReasons(printer, requests, selection);
         PrintNotices(printer, elections);
     }
@@ -93,52 +94,58 @@ internal static class RequestView
         }
     }
 
-    private static void PrintEssentials(Printer printer, PromotionRequest[] requests)
+    private static void PrintEssentials(Printer printer, IReadOnlyList<ElectionStatus> elections)
     {
         string[] columns = ["CANDIDATE", "APPROVALS", "PREVIOUS LEADER"];
-        if (requests.Length > GroupedGrid.MaxRows)
+        if (elections.Count > GroupedGrid.MaxRows)
         {
-            GroupedGrid.Print(printer, columns, requests.Select(request => (request.Election, Essentials(request))));
+            GroupedGrid.Print(printer, columns, elections.Select(election => (election.Name, Essentials(election))));
             return;
         }
 
         var grid = new Grid(["ELECTION", "REQUEST", "REVISION", .. columns]) { Optional = ["APPROVALS"] };
-        foreach (var request in requests)
+        foreach (var election in elections)
         {
+            var request = election.Request!;
             Piece[] identity = [Piece.Election(request.Election), Words.Number(request.Number), Words.Number(request.Revision)];
-            grid.Add([.. identity, .. Essentials(request)]);
+            grid.Add([.. identity, .. Essentials(election)]);
         }
 
         printer.Grid(grid);
     }
 
-    private static Piece[] Essentials(PromotionRequest request) =>
-    [
-        Candidate(request),
-        request.IsEscalated ? Piece.Bad($"{Approvals(request)} (escalated)") : Approvals(request),
-        PreviousLeader(request.Evidence),
-    ];
-
-    private static Piece Candidate(PromotionRequest request)
+    private static Piece[] Essentials(ElectionStatus election)
     {
+        var request = election.Request!;
+        return
+        [
+            Candidate(election),
+            request.IsEscalated ? Piece.Bad($"{Approvals(request)} (escalated)") : Approvals(request),
+            PreviousLeader(request.Evidence),
+        ];
+    }
+
+    private static Piece Candidate(ElectionStatus election)
+    {
+        var request = election.Request!;
         if (request.Candidate is not { } candidate)
         {
-            return Piece.Bad("none eligible");
+            return Piece.Bad(RejectionAdvice.Of(election) is null ? "none eligible" : "all rejected");
         }
 
         return ApprovalText.FailedTermOf(request) is null ? candidate.ToString() : Piece.Warning($"{candidate} (failed before)");
     }
 
-    private static string Proposal(PromotionRequest request)
+    private static string Proposal(ElectionStatus election, PromotionRequest request)
     {
-        var election = ElectionNames.Display(request.Election);
+        var name = ElectionNames.Display(request.Election);
         if (request.Candidate is not { } candidate)
         {
-            return $": {election} has no eligible candidate";
+            return $": {name} has {(RejectionAdvice.Of(election) is null ? "no eligible candidate" : "only rejected candidates")}";
         }
 
         var term = request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}";
-        return $": promote {candidate} in {election}, {term}";
+        return $": promote {candidate} in {name}, {term}";
     }
 
     private static Piece PreviousLeader(Evidence evidence)
@@ -174,7 +181,7 @@ internal static class RequestView
         printer.Line(Piece.Bad($"{ElectionView.Vacancy(election, clock)}."));
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
-            Proposal(request));
+            Proposal(election, request));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {CountByCandidate(request)}");
@@ -222,13 +229,19 @@ internal static class RequestView
         }
     }
 
+    /// <summary>
+    /// Green only if the process is known to have stopped the work. A frozen process can resume a write after its lease has expired, and
+    /// it can also be the one that opens a new session. The dashboard applies the same rule.
+    /// </summary>
     private static Piece CanAct(Evidence evidence) => evidence switch
     {
         { LeaseHasRunOut: false } => Piece.Bad("may still be active; its lease has not expired"),
-        { Cause: VacancyCause.LeaseExpired } => Piece.Good("inactive, its lease has expired"),
         { Cause: VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Unhealthy or VacancyCause.ServiceFailed } =>
             Piece.Good("inactive, has released the leadership"),
-        _ => Piece.Good("inactive, its leadership has ended"),
+        { Cause: VacancyCause.CrashConfirmed or VacancyCause.Goodbye } or { IsOldLeaderReplaced: true } =>
+            Piece.Good("inactive, its leadership has ended"),
+        { OldLeader: null } => "inactive",
+        _ => "its leadership has ended, but a late write is possible",
     };
 
     /// <summary>

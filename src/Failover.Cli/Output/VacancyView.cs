@@ -27,6 +27,12 @@ internal static class VacancyView
                 printer.Line("  ", Piece.Warning(detail));
             }
 
+            if (cause.Steps is { } steps)
+            {
+                PrintSteps(printer, steps);
+                continue;
+            }
+
             printer.Line($"  {purpose}: ", Piece.Command(RemedyOf(printer, cause, selection) + CandidateOption(cause.Candidate)));
         }
     }
@@ -71,9 +77,41 @@ internal static class VacancyView
 
         // Earlier releases do not report WhyVacant.
         printer.Line(vacancy, Piece.Warning($": {election.WhyVacant ?? VacancyText.WhileVacant(election.Cause)}."));
-        if (NextStep(printer, election) is { } next)
+        if (RejectionAdvice.Of(election) is { } rejection)
+        {
+            PrintSteps(printer, StepsOf(printer, election, rejection));
+        }
+        else if (NextStep(printer, election) is { } next)
         {
             printer.Line("  Next step: ", Piece.Command(next));
+        }
+    }
+
+    /// <summary>Returns the lines that follow an error; none if there is a leader or one is about to be promoted.</summary>
+    public static string[] Advise(Printer printer, ElectionStatus election)
+    {
+        if (RejectionAdvice.Of(election) is not { } rejection)
+        {
+            return NextStep(printer, election) is { } next ? [next] : [];
+        }
+
+        var advice = $"{rejection.Problem}; {rejection.Remedy}.";
+        return [char.ToUpperInvariant(advice[0]) + advice[1..], .. StepsOf(printer, election, rejection)];
+    }
+
+    /// <summary>Returns the commands that choose one of the rejected candidates.</summary>
+    public static IEnumerable<string> StepsOf(Printer printer, ElectionStatus election, RejectionAdvice rejection)
+    {
+        var arguments = printer.ArgumentsOf(election.Name);
+        return rejection.Steps(arguments, $"failover explain {arguments}");
+    }
+
+    /// <summary>Prints indented lines, each of which may end with a command.</summary>
+    public static void PrintSteps(Printer printer, IEnumerable<string> steps)
+    {
+        foreach (var step in steps)
+        {
+            printer.Line(["  ", .. Advice.PiecesOf(step)]);
         }
     }
 
@@ -93,7 +131,7 @@ internal static class VacancyView
     }
 
     /// <summary>Returns the command to suggest, or null if there is a leader or one is about to be promoted.</summary>
-    public static string? NextStep(Printer printer, ElectionStatus election)
+    private static string? NextStep(Printer printer, ElectionStatus election)
     {
         if (election.Leader is not null)
         {

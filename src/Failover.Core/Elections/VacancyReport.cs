@@ -12,6 +12,9 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     /// <summary>The part of <see cref="Why"/> that names a remedy other than <see cref="NextStep"/>, or null.</summary>
     public string? Remedy { get; private init; }
 
+    /// <summary>The advice if the vacancy lasts only because every eligible candidate was rejected, or null.</summary>
+    public RejectionAdvice? Rejection { get; private init; }
+
     /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
     public static VacancyReport? Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem>? keySources = null)
     {
@@ -26,8 +29,16 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             ? "; the service keeps failing, so the next leader will probably fail as well unless the error is fixed first"
             : "";
         var remedy = obstacle.Remedy is null ? "" : $"; {obstacle.Remedy}";
-        return new VacancyReport($"{cause}; {obstacle.Description}{remedy}{forecast}", obstacle.NextStep) { Remedy = obstacle.Remedy };
+        return new VacancyReport($"{cause}; {obstacle.Description}{remedy}{forecast}", obstacle.NextStep)
+        {
+            Remedy = obstacle.Remedy,
+            Rejection = obstacle.Rejection,
+        };
     }
+
+    /// <summary>How one operator can lower the election's required approvals, and restore them.</summary>
+    public static ApprovalOverride OverrideOf(ClusterState state, ElectionState election) => new(
+        election.Policy.Approvals, election.IsPolicySetByOperator, ConfiguredPolicy.Of(state, election) is { ConfiguredOtherwise: [] });
 
     /// <summary>Whether no running member has joined the election while a key source fails, so that its key may still be in use.</summary>
     public static bool AwaitsKeySource(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources) =>
@@ -79,6 +90,11 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return new Obstacle($"it is {VacancyText.Of(pause)}", $"resume {election.Name}");
         }
 
+        if (FindRejection(state, election) is { } rejection)
+        {
+            return DescribeRejection(election, rejection);
+        }
+
         if (election.Request is { Candidate: null } blocked)
         {
             var excluded = election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is not null);
@@ -104,29 +120,48 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return new Obstacle("the next leader is being promoted", null);
         }
 
-        string[] eligible = [.. election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null)];
-        if (eligible.Length == 0)
+        if (!FindEligible(state, election).Any())
         {
             var reasons = List(state, election, election.Candidates.Keys);
             return new Obstacle($"no candidate is eligible{reasons}", explain, FindRemedyWithoutCandidates(state, election));
         }
 
-        if (!eligible.All(IsPassedOver))
+        var progress = isBuiltIn ? "the next leader is being chosen" : $"the policy '{election.Policy.Name}' has not chosen a leader";
+        return new Obstacle(progress, explain);
+    }
+
+    private static IEnumerable<string> FindEligible(ClusterState state, ElectionState election) =>
+        election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null);
+
+    private static RejectionAdvice? FindRejection(ClusterState state, ElectionState election)
+    {
+        if (election.PassedOver.IsEmpty || election.Request?.Candidate is not null)
         {
-            var progress = isBuiltIn ? "the next leader is being chosen" : $"the policy '{election.Policy.Name}' has not chosen a leader";
-            return new Obstacle(progress, explain);
+            return null;
         }
 
-        const string AllPassedOver = "every candidate was rejected, or its request timed out";
-        if (!ApprovalRules.OneOperatorDecides(election))
+        var sessions = FindEligible(state, election).Select(member => state.SessionOf(member)?.Id);
+        return RejectionAdvice.FindIfAllRejected(sessions, election.PassedOver) is { } rejected
+            ? new(rejected, election.Request, ApprovalRules.OneOperatorDecides(election) ? null : OverrideOf(state, election))
+            : null;
+    }
+
+    /// <summary>Unless one promotion ends the vacancy, the next step is read-only, so that no script overrides an operator.</summary>
+    private static Obstacle DescribeRejection(ElectionState election, RejectionAdvice rejection)
+    {
+        var explain = $"explain {election.Name}";
+        var obstacle = new Obstacle(rejection.Problem, explain, rejection.Remedy) { Rejection = rejection };
+        if (rejection is not { Request: null, Override: null })
         {
-            // One operator cannot promote here, and no request is open. A rejection applies only to the session that was rejected.
-            return new Obstacle($"{AllPassedOver}; restart a candidate to get a new request", $"elections {election.Name}");
+            return obstacle;
         }
 
-        return new Obstacle(AllPassedOver, $"promote {election.Name} {eligible[0]} --reason TEXT");
-
-        bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);
+        var ranking = rejection.Choice == RejectionAdvice.Placeholder ? $", and 'failover {explain}' ranks them" : "";
+        return obstacle with
+        {
+            NextStep = $"promote {election.Name} {rejection.Choice} --reason TEXT",
+            Remedy = rejection.Remedy + ranking,
+        };
     }
 
     /// <summary>
@@ -200,5 +235,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         bool Repeats(string? reason) => reason is not null && reason == election.Reason;
     }
 
-    private sealed record Obstacle(string Description, string? NextStep, string? Remedy = null);
+    private sealed record Obstacle(string Description, string? NextStep, string? Remedy = null)
+    {
+        public RejectionAdvice? Rejection { get; init; }
+    }
 }

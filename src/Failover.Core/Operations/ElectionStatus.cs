@@ -43,7 +43,7 @@ public sealed record ElectionStatus
 
     /// <summary>
     /// The <c>failover</c> CLI arguments that an operator can run to address the vacancy, for example <c>resume orders</c>. Null if no
-    /// action is needed.
+    /// action is needed. The operator must replace the placeholders <c>TEXT</c> and <c>CANDIDATE</c>.
     /// </summary>
     public string? NextStep { get; init; }
 

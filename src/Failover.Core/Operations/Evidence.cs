@@ -12,7 +12,7 @@ public sealed record Evidence
     public SessionId? OldLeader { get; init; }
 
     /// <summary>
-    /// Whether the previous leader can no longer act: it has released the leadership, or its session has ended.
+    /// Whether the previous leader has released the leadership, or its session has ended. A process that was frozen can still write late.
     /// </summary>
     public required bool LeaseHasRunOut { get; init; }
 

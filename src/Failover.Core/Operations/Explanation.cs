@@ -23,7 +23,7 @@ public sealed record Explanation
 
     /// <summary>
     /// The <c>failover</c> CLI arguments that an operator can run to address the vacancy. Null if the election has a leader or no action is
-    /// needed.
+    /// needed. The operator must replace the placeholders <c>TEXT</c> and <c>CANDIDATE</c>.
     /// </summary>
     public string? NextStep { get; init; }
 

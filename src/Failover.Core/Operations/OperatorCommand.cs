@@ -74,7 +74,9 @@ public abstract record OperatorCommand(OperatorNote By)
             ?? OptionalName("candidate", Candidate) ?? (Force ? Reason(By, "to force a promotion") : null);
     }
 
-    /// <summary>Rejects one revision of a promotion request. Its candidate is not proposed again during this vacancy.</summary>
+    /// <summary>
+    /// Rejects one revision of a promotion request. Its candidate is not proposed again during this vacancy, unless it restarts.
+    /// </summary>
     /// <param name="Election">The name of the election.</param>
     /// <param name="Request">The request's number.</param>
     /// <param name="Revision">The revision that the operator reviewed.</param>

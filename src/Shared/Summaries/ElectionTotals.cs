@@ -11,7 +11,7 @@ namespace Failover.Shared;
 internal sealed record ElectionTotals(
     int Elections, int Led, int Requests, int Paused, int Handovers, string? LongestVacancy, DateTimeOffset? VacantSince)
 {
-    /// <summary>Those of <see cref="Requests"/> that cannot be approved yet, because they propose no candidate.</summary>
+    /// <summary>Those of <see cref="Requests"/> that cannot be approved yet, because no candidate is eligible.</summary>
     public int RequestsWithoutCandidate { get; init; }
 
     /// <summary>The elections whose work keeps failing, with or without a leader.</summary>
@@ -30,7 +30,10 @@ internal sealed record ElectionTotals(
             longest is null ? null : VacancyTime.Since(longest))
         {
             Failing = elections.Count(election => election.RepeatedFailure is not null),
-            RequestsWithoutCandidate = isOutage ? 0 : elections.Count(election => election.Request is { Candidate: null }),
+            RequestsWithoutCandidate = isOutage ? 0 : elections.Count(LacksCandidate),
         };
     }
+
+    private static bool LacksCandidate(ElectionStatus election) =>
+        election.Request is { Candidate: null } && RejectionAdvice.Of(election) is null;
 }

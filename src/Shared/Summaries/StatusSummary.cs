@@ -55,7 +55,8 @@ internal sealed record StatusSummary
         var elections = status.Elections.ThrowingWhenCancelled(cancellationToken);
         ElectionStatus[] vacant = [.. elections.Where(election => election.Leader is null && names.Matches(election))];
         var failing = elections.Where(election => election.RepeatedFailure?.Cause == VacancyCause.ServiceFailed && names.Matches(election));
-        return OfSelected(status, selector.IsEmpty ? null : Select(status, selector, cancellationToken), showsAll) with
+        var selected = selector.IsEmpty ? null : Select(status, selector, cancellationToken);
+        return OfSelected(status, selected, showsAll, hasAllElections: true) with
         {
             VacantByName = vacant.Length,
             FirstVacantByName = vacant.Select(Trim).FirstOrDefault(),
@@ -64,7 +65,9 @@ internal sealed record StatusSummary
     }
 
     /// <summary>Summarizes the selected elections or, if they are null, all with one row for each partition set and group.</summary>
-    public static StatusSummary OfSelected(ClusterStatus status, IReadOnlyList<ElectionStatus>? selected, bool showsAll)
+    /// <remarks>Only a status that has all elections shows that a command on a whole set would affect no others.</remarks>
+    public static StatusSummary OfSelected(
+        ClusterStatus status, IReadOnlyList<ElectionStatus>? selected, bool showsAll, bool hasAllElections)
     {
         var elections = selected ?? status.Elections;
         var foldsSets = selected is null && !showsAll;
@@ -84,12 +87,16 @@ internal sealed record StatusSummary
             Leaderships = status.Elections.Select(one => one.Leader?.Member).OfType<string>().CountBy(name => name).ToDictionary(),
             Candidates = [.. status.Elections.SelectMany(one => one.Candidates).Select(candidate => candidate.Member).Distinct()],
             Selected = selected?.Count,
-            Causes = vacant.Length > 1 ? [.. VacancySummary.Of(status with { Elections = vacant }).Select(VacancyLine.Of)] : [],
+            Causes = vacant.Length > 1 ? [.. VacancySummary.Of(status with { Elections = vacant }).Select(LineOf)] : [],
             Rows = [.. rows.Select(row => row.Election is { } election ? row with { Election = Trim(election) } : row)],
             Omitted = elections.Count - rows.Sum(row => row.Set?.Totals.Elections ?? 1),
             FirstSet = foldsSets ? elections.Select(ElectionSets.NameOf).FirstOrDefault(set => set is not null) : null,
             Vacancies = listsVacancies ? [.. vacant.OrderBy(StatusRow.UrgencyOf).Select(Trim)] : [],
         };
+
+        VacancyLine LineOf(VacancySummary cause) => hasAllElections && !listsVacancies && cause.Elections.Count > 1
+            ? VacancyLine.Of(cause) with { Steps = BulkRejectionAdvice.StepsFor(cause.Elections, status.Elections) }
+            : VacancyLine.Of(cause);
     }
 
     private static IReadOnlyList<ElectionStatus> Select(
@@ -106,5 +113,7 @@ internal sealed record StatusSummary
         }
     }
 
-    private static ElectionStatus Trim(ElectionStatus election) => election with { History = [], Candidates = [] };
+    /// <summary>Only the advice about rejected candidates needs the candidates.</summary>
+    private static ElectionStatus Trim(ElectionStatus election) =>
+        election with { History = [], Candidates = RejectionAdvice.Of(election) is null ? [] : election.Candidates };
 }

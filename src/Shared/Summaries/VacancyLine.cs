@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Failover.Shared;
 
@@ -28,6 +29,10 @@ internal sealed record VacancyLine
 
     [Description("The first of those elections.")]
     public required string Election { get; init; }
+
+    [Description("For rejected candidates, the CLI commands that apply to all of those elections. Only in the summary of a status.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Steps { get; init; }
 
     public static VacancyLine Of(VacancySummary summary) => new()
     {

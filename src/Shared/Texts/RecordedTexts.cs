@@ -26,7 +26,7 @@ internal static class RecordedTexts
         new("its policy chose @, which cannot be promoted: ~", "its policy chose {0}, which cannot be promoted: {1}"),
         new("its successor needs approval: ~", "its successor needs approval: {0}"),
         new("every eligible candidate was passed over (~); an operator may promote one",
-            "every eligible candidate was rejected or timed out ({0}); an operator may promote one"),
+            "every eligible candidate was rejected or timed out ({0})"),
 
         // Why a session or a leadership ended.
         new("it said goodbye", SessionEndText.ShutDown),
@@ -79,6 +79,8 @@ internal static class RecordedTexts
         // Promotion requests.
         new("nobody decided in time", "the request timed out"),
         new("it was passed over before (~)", "it was skipped earlier ({0})"),
+        new("every eligible candidate was rejected or timed out (*); an operator may promote one",
+            "every eligible candidate was rejected or timed out ({0})"),
         new("request @ is rejected: nobody is not proposed again during this vacancy", "request {0} is rejected"),
         new("request @ is in revision @ by now, not @: look at its evidence again",
             "request {0} is now at revision {1}, not {2}; review its evidence again"),

@@ -17,8 +17,8 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
     public string? Cause { get; init; }
 
     /// <summary>
-    /// Names the first election whose leader service failed, with the error. Otherwise it explains the first election's pause, lack of
-    /// candidates or custom policy, or is null.
+    /// Names the first election whose leader service failed, with the error. Otherwise it explains the first election's pause,
+    /// rejections, lack of candidates or custom policy, or is null.
     /// </summary>
     public string? Detail
     {
@@ -35,7 +35,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
                 return $"{ElectionNames.Display(first.Name)} is {VacancyText.Of(pause)}.";
             }
 
-            return Obstacle is VacancyObstacle.NoCandidate or VacancyObstacle.CustomPolicy
+            return Obstacle is VacancyObstacle.Rejection or VacancyObstacle.NoCandidate or VacancyObstacle.CustomPolicy
                 && first is { WhyVacant: { } why, AwaitsKeySource: false }
                 ? $"{ElectionNames.Display(first.Name)}: {why}."
                 : null;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Failover.Cli.CommandLine;
+using Command = System.CommandLine.Command;
 
 namespace Failover.Cli.Tests.CommandLine;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Failover.Sessions;
 
 namespace Failover.Cli.Tests.Commands;
 

@@ -133,7 +133,7 @@ public sealed class QueryCommandTests
         Assert.Equal(0, await tool.RunAsync("requests", "dispatcher"));
 
         Assert.All(
-            ["promote n2#3 in dispatcher, in term 6", "its lease has expired", "does not respond", "2.3 s earlier", "no more can fail", "(--force overrides)"],
+            ["promote n2#3 in dispatcher, in term 6", "a late write is possible", "does not respond", "2.3 s earlier", "no more can fail", "(--force overrides)"],
             text => Assert.Contains(text, tool.Out.Text, StringComparison.Ordinal));
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Failover.Cli.CommandLine;
 using Failover.Cli.Commands;
+using Command = System.CommandLine.Command;
 
 namespace Failover.Cli.Tests.Docs;
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using Failover.Cli.Running;
 using Failover.Leases;
-using Failover.Sessions;
 
 namespace Failover.Cli.Tests.Running;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Failover.Audit;
-using Failover.Sessions;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.Cli.Tests.Support;

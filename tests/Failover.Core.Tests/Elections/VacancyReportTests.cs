@@ -55,7 +55,28 @@ public sealed class VacancyReportTests
             .Open("c", "c")
             .Apply(new Command.RejectRequest("e", 2, 1, Operator("bob", "r2")));
 
-        AssertReport(state, "every candidate was rejected, or its request timed out", "promote e b --reason TEXT");
+        AssertReport(
+            state,
+            "every candidate was rejected, or its request timed out (b, c: rejected by bob: checked the store); " +
+            "an operator may promote one, and 'failover explain e' ranks them",
+            "promote e CANDIDATE --reason TEXT");
+
+        state.Apply(new Command.CloseSession(Id("b"), VacancyCause.CrashConfirmed, "gone"));
+
+        AssertReport(state, "(c: rejected by bob: checked the store); an operator may promote one", "promote e c --reason TEXT");
+    }
+
+    [Fact]
+    public void A_rejected_candidate_is_named_if_the_request_proposes_none()
+    {
+        var log = WithOpenRequest(Approved())
+            .Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "r1")))
+            .Open("c", "b", "c")
+            .Apply(new Command.CloseSession(Id("c"), VacancyCause.CrashConfirmed, "gone"))
+            .Apply(new Command.ReviseRequest("e", 2, 1, null, "rejected", EvidenceOf("b")));
+
+        AssertReport(
+            log, "only rejected candidates remain (b: rejected by bob: checked the store), so request 2 proposes none", "explain e");
     }
 
     [Fact]
@@ -66,7 +87,7 @@ public sealed class VacancyReportTests
             .Open("c", "c")
             .Apply(new Command.RejectRequest("e", 2, 1, Operator("bob", "r2")));
 
-        AssertReport(state, "its request timed out; restart a candidate to get a new request", "elections e");
+        AssertReport(state, "checked the store); restart a candidate to get a new request", "explain e");
     }
 
     [Fact]

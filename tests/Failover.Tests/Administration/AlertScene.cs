@@ -90,6 +90,19 @@ internal sealed class AlertScene
     public void LoseCandidate(params string[] names) =>
         Change(names, election => election with { Request = election.Request! with { Candidate = null } });
 
+    /// <summary>Leaves the elections with one running candidate, which an operator has rejected.</summary>
+    public void KeepRejectedCandidate(params string[] names)
+    {
+        var session = new SessionState { Id = new SessionId("n2", 1), Process = Guid.Empty };
+        State = State with { Members = State.Members.SetItem("n2", new MemberState { Name = "n2", Session = session }) };
+        LoseCandidate(names);
+        Change(names, election => election with
+        {
+            Candidates = election.Candidates.Clear().Add("n2", new Candidate("n2", 0, session.Process)),
+            PassedOver = [new PassedOver(session.Id, "rejected by alice: a private remark")],
+        });
+    }
+
     public void Escalate(string name) =>
         Change([name], election => election with { Request = election.Request! with { IsEscalated = true } });
 

@@ -67,6 +67,18 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
+    public void A_rejected_candidate_is_neither_named_nor_reported_as_absent()
+    {
+        _scene.OpenRequest("orders");
+        _scene.KeepRejectedCandidate("orders");
+
+        Assert.Equal(
+            "orders has no leader (crash confirmed), and promotion request 1 proposes no candidate. Only rejected candidates remain. " +
+            "To see why, run: failover explain orders",
+            Assert.Single(_scene.Until(0)).Text);
+    }
+
+    [Fact]
     public void A_request_and_its_escalation_name_the_command_and_state_the_number_of_operators_once()
     {
         const string Advice = "n3 is proposed. 2 operators must approve. To review and decide, run: failover approve orders";

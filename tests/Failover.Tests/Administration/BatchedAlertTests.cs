@@ -169,6 +169,21 @@ public sealed class BatchedAlertTests
         Assert.EndsWith("approve tenant~b'. To review and decide, run: failover approve tenant~a", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("tenant~a tenant~b", "Only rejected candidates remain. To see why, run: failover explain tenant~a")]
+    [InlineData("tenant~b", "in 1 of them (see failover explain tenant~b). To review and decide, run: failover approve tenant~a")]
+    public void A_batch_points_to_the_explanation_of_its_rejected_candidates(string rejected, string advice)
+    {
+        _scene.Crash("tenant~a", "tenant~b");
+        _scene.OpenRequest("tenant~a", "tenant~b");
+        _scene.KeepRejectedCandidate(rejected.Split(' '));
+
+        var text = Assert.Single(_scene.Until(0)).Text;
+
+        Assert.EndsWith(advice, text, StringComparison.Ordinal);
+        Assert.DoesNotContain("eligible", text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Advice_with_a_quoted_pattern_needs_no_escaping_in_JSON()
     {

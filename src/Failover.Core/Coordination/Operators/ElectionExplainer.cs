@@ -76,20 +76,24 @@ internal sealed class ElectionExplainer(
         candidates.SetLeaderships(context.State, index.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
         var vacancy = VacancyReport.Of(context.State, election, keySources.Summary);
+
+        // The log does not show that a candidate has lost its connection.
+        var rejection = ranking.Eligible.Count > 0 ? vacancy?.Rejection : null;
+        var remedy = vacancy?.Rejection is null ? vacancy?.Remedy : null;
         return new Explanation
         {
             Election = name,
             Coordinator = context.Settings.Self,
             Term = election.Term,
-            Summary = Summarize(election, vacancy?.Remedy),
-            Details = [.. Details(election, ranking)],
+            Summary = Summarize(election, remedy, rejection),
+            Details = [.. Details(election, ranking), .. Advise(name, rejection)],
             NextStep = vacancy?.NextStep,
             GapMs = releases.GapBefore(election)?.TotalMilliseconds,
             Candidates = ranking.Report(context.State, election, candidates),
         };
     }
 
-    private string Summarize(ElectionState election, string? remedy)
+    private string Summarize(ElectionState election, string? remedy, RejectionAdvice? rejection)
     {
         if (election.Leader is { } leader)
         {
@@ -107,12 +111,33 @@ internal sealed class ElectionExplainer(
         {
             _ when VacancyReport.AwaitsKeySource(context.State, election, keySources.Summary) =>
                 "no running member has joined it, and the key source of its group is failing",
+            _ when rejection is not null => DescribeRejection(election, rejection),
             _ when remedy is not null => $"no candidate is eligible; {remedy}",
             { Request: { Candidate: null } request, Pause: null } =>
                 $"no candidate is eligible, so request {request.Number} cannot be approved yet; {ApprovalText.CandidateStep}, then approve",
             _ => DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted",
         };
         return $"No leader after term {election.Term} ({DisplayText.Vacancy(election.Cause, election.Reason)}): {why}.";
+    }
+
+    /// <summary>Without a request, the coordinator's reason is kept, because a custom policy may be waiting for another cause.</summary>
+    private string DescribeRejection(ElectionState election, RejectionAdvice rejection)
+    {
+        var waiting = election.Request is null ? DisplayText.Of(vacancies.WhyVacant(election.Name)) : null;
+        return $"{waiting ?? rejection.Problem}; {rejection.Remedy}";
+    }
+
+    private IEnumerable<string> Advise(string election, RejectionAdvice? rejection)
+    {
+        if (rejection is null)
+        {
+            return [];
+        }
+
+        var steps = rejection.Steps(election, ranking: null);
+        return context.State.BalanceScopeOf(election).Length == 0
+            ? steps
+            : steps.Append("If several elections are affected, 'failover status' may have commands for all of them.");
     }
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
@@ -181,10 +206,11 @@ internal sealed class ElectionExplainer(
                 ? "no operator"
                 : string.Join(", ", ApprovalText.ApproversOf(request));
             yield return $"Request {request.Number}, revision {request.Revision}, proposes {proposed}; approved by {approvers}.";
-            if (ApprovalChoice.IsSplit(request))
+            if (election.Pause is null && ApprovalChoice.IsSplit(request))
             {
                 var others = ranking.Eligible.Select(other => other.Session).Except(election.PassedOver.Select(passed => passed.Session));
-                yield return ApprovalChoice.DescribeSplit(request, hasOtherCandidate: others.Any(other => other != request.Candidate));
+                var hasOtherCandidate = others.Any(other => other != request.Candidate);
+                yield return ApprovalChoice.DescribeSplit(request, hasOtherCandidate, VacancyReport.OverrideOf(context.State, election));
             }
         }
 

@@ -23,7 +23,7 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         var first = notice.Stages[0];
         ElectionStatus[] elections =
             [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems))];
-        var advice = AdviseOnCandidates(notice.Subject, elections) + DescribeOperators(elections)
+        var advice = DescribeRejections(elections) + AdviseOnCandidates(notice.Subject, elections) + DescribeOperators(elections)
             + (AdviseOnObstacle(elections) ?? AdviseOnNextStep(notice.Subject, elections));
         if (!notice.IsBatch)
         {
@@ -75,6 +75,11 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
             return $"{election.Name} has had no leader for {duration} ({cause}).";
         }
 
+        if (HasOnlyRejected(election))
+        {
+            return $"{election.Name} has no leader ({cause}), and promotion request {request.Number} proposes no candidate.";
+        }
+
         if (!CanBeApproved(election))
         {
             return $"{election.Name} has no leader ({cause}). " +
@@ -96,7 +101,8 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         var problem = alertEvent switch
         {
             Alert.NobodyLeads => $"No leader for at least {ConfigurationProblems.Show(delay)} in {count}",
-            _ when !elections.Any(CanBeApproved) => $"No candidate is eligible, so promotion cannot be approved yet for {count}",
+            _ when elections.All(LacksCandidate) => $"No candidate is eligible, so promotion cannot be approved yet for {count}",
+            _ when !elections.Any(CanBeApproved) => $"No candidate is proposed for {count}",
             Alert.RequestEscalated => $"Promotion is still undecided for {count}",
             _ => $"Promotion is awaiting approval for {count}",
         };
@@ -115,10 +121,29 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
 
     private static bool CanBeApproved(ElectionStatus election) => election is { Request.Candidate: not null, AwaitsKeySource: false };
 
+    private static bool HasOnlyRejected(ElectionStatus election) => RejectionAdvice.Of(election) is not null;
+
+    private static bool LacksCandidate(ElectionStatus election) =>
+        election.Request is not null && !CanBeApproved(election) && !HasOnlyRejected(election);
+
+    /// <summary>Omits the reasons, because operators did not write them for the readers of a chat channel.</summary>
+    private static string DescribeRejections(ElectionStatus[] elections)
+    {
+        ElectionStatus[] rejected = [.. elections.Where(HasOnlyRejected)];
+        if (rejected.Length == 0)
+        {
+            return "";
+        }
+
+        return rejected.Length == elections.Length
+            ? " Only rejected candidates remain."
+            : $" Only rejected candidates remain in {rejected.Length} of them (see failover explain {rejected[0].Name}).";
+    }
+
     /// <summary>A request is reported once, so its notification must also name the step that follows when it has a candidate.</summary>
     private static string AdviseOnCandidates(string subject, ElectionStatus[] elections)
     {
-        ElectionStatus[] blocked = [.. elections.Where(election => election.Request is not null && !CanBeApproved(election))];
+        ElectionStatus[] blocked = [.. elections.Where(LacksCandidate)];
         if (blocked.Length == 0)
         {
             return "";

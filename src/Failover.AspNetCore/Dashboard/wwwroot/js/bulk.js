@@ -2,9 +2,9 @@
 
 import { h, bdi, update } from './dom.js';
 import { act } from './api.js';
-import { commands, FINALITY, LAST_CANDIDATE } from './commands.js';
+import { commands, FINALITY, forbiddenPromotion, lastCandidate } from './commands.js';
 import { formButtons, headlineOf, show } from './dialog.js';
-import { choice, field, reason } from './fields.js';
+import { candidateChoice, choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
@@ -16,13 +16,12 @@ const MAX_REASONS = 3;
 
 const request = row => ({ request: row.request.number, revision: row.request.revision });
 const term = row => ({ term: row.term });
-const memberChoice = (label, name, members, first = []) =>
-  field(label, choice(name, [...first, ...members.filter(member => member.isCandidate && member.isUp).map(member => [member.name, member.name])]));
+const optionsOf = members => members.filter(member => member.isCandidate && member.isUp).map(member => [member.name, member.name]);
 
 const withSuccessor = {
   applies: row => row.leader,
   pin: term,
-  fields: (_, members) => [memberChoice('Successor', 'target', members, [['', 'The best other candidate']]), reason(false)],
+  fields: (_, members) => [field('Successor', choice('target', [['', 'The best other candidate'], ...optionsOf(members)])), reason(false)],
   body: form => (form.get('target') ? { target: form.get('target') } : {}),
 };
 
@@ -33,9 +32,9 @@ const VERBS = {
     applies: row => row.request?.candidate && !row.isPaused, pin: request, fields: () => [reason(false)],
   },
   'reject': {
-    done: 'rejected', noun: 'request', text: `${PINNED} A rejected candidate is not proposed again during this vacancy.`,
+    done: 'rejected', noun: 'request', text: `${PINNED} A rejected candidate is not proposed again during this vacancy, unless it restarts.`,
     applies: row => row.request, pin: request,
-    caution: row => (row.request.hasOtherCandidate ? null : LAST_CANDIDATE),
+    caution: row => (row.request.hasOtherCandidate ? null : lastCandidate(row.policy)),
   },
   'hand-over': {
     done: 'handed over', text: 'Each leader stops its leader services and releases the leadership to its successor.', ...withSuccessor,
@@ -56,7 +55,9 @@ const VERBS = {
   'promote': {
     done: 'given a leader', title: 'Promote a member for', text: 'Promotes the member without a request.',
     applies: row => !row.leader, pin: term,
-    fields: (_, members) => [memberChoice('Candidate', 'candidate', members), reason(true)], body: form => ({ candidate: form.get('candidate') }),
+    caution: row => forbiddenPromotion(row) && `${forbiddenPromotion(row)} Expand the election to see what to do instead.`,
+    fields: (_, members) => [field('Candidate', candidateChoice(optionsOf(members)), 'Explain shows an election’s ranking.'), reason(true)],
+    body: form => ({ candidate: form.get('candidate') }),
   },
   'resign': {
     done: 'released', title: 'Resign the leadership of',

@@ -5,11 +5,12 @@ import { hasOtherCandidate, offeredCandidate } from './approvals.js';
 import { balance } from './balance.js';
 import { isOut } from './candidates.js';
 import { bdi, h } from './dom.js';
-import { choice, field, reason, tick } from './fields.js';
+import { candidateChoice, choice, field, reason, tick } from './fields.js';
 import { displayName } from './keys.js';
 import { needsApproval, rowsOf } from './outlook.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
+import { needsSeveralOperators, rejectionAdvice, rejectionOf } from './rejections.js';
 import { count } from './words.js';
 
 const approvalsOf = ({ approvals }) =>
@@ -17,7 +18,11 @@ const approvalsOf = ({ approvals }) =>
 
 export const FINALITY = 'Removal is final. If an election is created again, its first leader needs no approval unless ApproveFirstLeader is set.';
 
-export const LAST_CANDIDATE = 'There is no other candidate. The election will have no leader until one is eligible or you promote a member.';
+export const lastCandidate = policy => 'There is no other candidate. The election will have no leader until a candidate starts or restarts, '
+  + (needsSeveralOperators(policy) ? 'because one operator cannot promote under its policy.' : 'or you promote a member.');
+
+export const forbiddenPromotion = ({ policy }) =>
+  (needsSeveralOperators(policy) ? `The policy requires ${policy.approvals} approvals, so the cluster will reject a promotion by one operator.` : null);
 
 const PAUSES = [['', 'Until it is resumed'], ['300000', '5 minutes'], ['900000', '15 minutes'], ['3600000', '1 hour'], ['28800000', '8 hours']];
 
@@ -26,7 +31,16 @@ const others = election => [['', 'The best other candidate'],
 
 const named = candidate => (candidate.excluded ? `${candidate.member} (${candidate.excluded})` : candidate.rank ? `${candidate.member} (rank ${candidate.rank})` : candidate.member);
 
+const onlyEligible = candidates => (candidates.length === 1 ? candidates[0].member : undefined);
+
 const target = (form, body) => (form.get('target') ? { ...body, target: form.get('target') } : body);
+
+function promotionField({ candidates, leader, passedOver }) {
+  const standbys = candidates.filter(candidate => candidate.member !== leader?.member);
+  const eligible = standbys.filter(candidate => !candidate.excluded);
+  const options = standbys.map(candidate => [candidate.member, named({ ...candidate, excluded: candidate.excluded ?? rejectionOf(candidate, passedOver) })]);
+  return field('Candidate', candidateChoice(options, onlyEligible(eligible)), eligible.length > 1 ? 'The list is alphabetical. Explain shows the ranking.' : null);
+}
 
 const approvalOption = (rows, isDrain, isPending = false) =>
   (rows.some(row => needsApproval(row, isDrain) && mayOperate(row.name)) ? tick('approve', 'Also approve the handovers', isPending) : null);
@@ -39,7 +53,8 @@ export const commands = {
     title: election => ['Approve a leader for ', bdi(displayName(election.name))],
     text: ({ request }) => `Request ${request.number}, revision ${request.revision}. The candidate is promoted once it has ${count(request.approvalsNeeded, 'approval')}.${approvalsOf(request)}`,
     fields: ({ request }) => [
-      field('Candidate', choice('candidate', request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]), offeredCandidate(request)),
+      field('Candidate', candidateChoice(request.evidence.candidates.map(candidate => [candidate.member, named(candidate), isOut(candidate) && !candidate.canForce]),
+        offeredCandidate(request) ?? onlyEligible(request.evidence.candidates.filter(candidate => !isOut(candidate)))),
         request.approvals.length > 0 ? 'Approvals of different candidates do not add up, and you cannot change yours.' : null),
       tick('force', 'Force, even if the candidate is ineligible (requires a reason)', false),
       reason(false),
@@ -49,8 +64,8 @@ export const commands = {
   },
   'reject': {
     title: election => ['Reject the promotion request for ', bdi(displayName(election.name))],
-    text: election => `Request ${election.request.number}, revision ${election.request.revision}. ${election.request.candidate?.member ?? 'Its candidate'} is not proposed again during this vacancy.`,
-    caution: election => (hasOtherCandidate(election) ? null : LAST_CANDIDATE),
+    text: election => `Request ${election.request.number}, revision ${election.request.revision}. ${election.request.candidate?.member ?? 'Its candidate'} is not proposed again during this vacancy, unless it restarts.`,
+    caution: election => (hasOtherCandidate(election) ? null : lastCandidate(election.policy)),
     fields: () => [reason(true)],
     body: (_, { request }) => ({ request: request.number, revision: request.revision }),
     go: 'Reject', kind: 'bad',
@@ -58,8 +73,10 @@ export const commands = {
   'promote': {
     title: election => ['Promote a member for ', bdi(displayName(election.name))],
     text: election => `Promotes a member without a request, after term ${election.term}. ${election.leader ? `${election.leader.member} is the leader. A forced promotion deposes it, which may have to wait until its lease expires.` : 'The election has no leader.'}`,
+    caution: forbiddenPromotion,
+    advice: rejectionAdvice,
     fields: election => [
-      field('Candidate', choice('candidate', election.candidates.filter(candidate => candidate.member !== election.leader?.member).map(candidate => [candidate.member, named(candidate)]))),
+      promotionField(election),
       tick('force', 'Force, even if the candidate is ineligible or there is a leader', false),
       reason(true),
     ],

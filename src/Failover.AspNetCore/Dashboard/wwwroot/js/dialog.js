@@ -18,7 +18,7 @@ export async function ask(verb, subject, status) {
   const command = commands[verb];
   const released = await command.releases?.(subject) ?? [];
   const warning = h('p', { class: 'warning', role: 'status', 'aria-live': 'polite' }, command.caution?.(subject));
-  const answer = h('p', { class: 'answer', role: 'status', 'aria-live': 'polite' });
+  const answer = h('div', { class: 'answer', role: 'status', 'aria-live': 'polite' });
   const preview = command.isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
   const form = h('form', { autocomplete: 'off' }, command.fields(subject, status, released), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
   form.addEventListener('submit', event => {
@@ -97,7 +97,7 @@ async function send({ verb, subject, released }, form, answer, button) {
   } catch (error) {
     const headline = (verb === 'drill' ? drillOutcomeOf(error.outcome) : null) ?? outcomeOf(error.outcome) ?? headlineOf(error.status);
     answer.className = 'answer bad';
-    update(answer, h('strong', null, headline), ' ', bdi(sentence(error.message)));
+    update(answer, h('strong', null, headline), ' ', bdi(sentence(error.message)), error.outcome === 'Conflict' ? commands[verb].advice?.(subject) : null);
     if (!isShown()) {
       toast('bad', `${commands[verb].go}: ${headline}`, sentence(error.message));
     }

@@ -4,6 +4,7 @@ import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
 import { displayName } from './keys.js';
 import { forElection } from './permissions.js';
+import { rejectionOf } from './rejections.js';
 import { requestCard, vacancyCard } from './requests.js';
 import { timeline } from './times.js';
 import { causeOf, count, duration, policyOf, session, timeOf, timeoutActionOf, vacantBefore } from './words.js';
@@ -36,7 +37,7 @@ export const electionDetails = (election, { outage, members }, times) => [
         h('div', null, h('h3', { class: 'caption' }, 'Candidates'), candidateTable(election.candidates, false, election.passedOver))))),
 ];
 
-const notes = ({ name, policy, isPolicySetByOperator, configuredPolicy, pause, handOver, quarantined, passedOver }) => [
+const notes = ({ name, policy, isPolicySetByOperator, configuredPolicy, pause, handOver, quarantined, passedOver, candidates }) => [
   displayName(name) !== name && ['Name in commands: ', h('code', null, name)],
   ['Policy ', h('strong', null, bdi(policy.name)), `: ${policyOf(policy.name)}`, settingsOf(policy), '.'],
   isPolicySetByOperator && [h('strong', null, 'An operator has overridden the configured policy'),
@@ -46,7 +47,8 @@ const notes = ({ name, policy, isPolicySetByOperator, configuredPolicy, pause, h
   handOver && [handOver.isResignation ? 'Resignation of ' : 'Handover from ', bdi(handOver.from),
     handOver.isResignation ? null : [' to ', handOver.target ? bdi(handOver.target) : 'the best candidate'], ', requested by ', bdi(handOver.by.actor), '.'],
   ...quarantined.map(quarantine => [bdi(quarantine.member), ` is quarantined for ${duration(quarantine.durationMs)}: ${causeOf(quarantine.cause)}.`]),
-  ...passedOver.map(passed => [bdi(passed.session.member), ' is not proposed again: ', bdi(passed.reason), '.']),
+  ...candidates.filter(candidate => rejectionOf(candidate, passedOver))
+    .map(candidate => [bdi(candidate.member), ' is not proposed again unless it restarts: ', bdi(rejectionOf(candidate, passedOver)), '.']),
 ].filter(Boolean);
 
 // Routine commands come first, then those that only inspect or rehearse, and disruptive ones last.

@@ -19,6 +19,14 @@ export const tick = (name, label, isOn) => h('label', { class: 'tick' }, h('inpu
 export const choice = (name, options, chosen) => h('select', { name }, options.map(([value, text, isDisabled]) =>
   h('option', { value, selected: value === chosen, disabled: isDisabled }, text)));
 
+/** A required choice of a candidate. Unless `chosen` is given, it has a preselection only if there is one option. */
+export function candidateChoice(options, chosen) {
+  const isOpen = !chosen && options.length !== 1;
+  const select = choice('candidate', isOpen ? [['', 'Choose a candidate'], ...options] : options, chosen);
+  select.required = true;
+  return select;
+}
+
 export const number = (name, value, least, most) => h('input', { type: 'number', name, min: least, max: most, step: 1, value: value ?? '', inputmode: 'numeric' });
 
 export const reason = isRequired => field(isRequired ? 'Reason' : 'Reason (optional)',

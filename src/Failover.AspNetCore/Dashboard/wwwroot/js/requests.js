@@ -5,12 +5,14 @@ import { approvalCounts, offeredCandidate } from './approvals.js';
 import { candidateTable } from './candidates.js';
 import { displayName } from './keys.js';
 import { forElection } from './permissions.js';
+import { rejectedCandidates, rejectionAdvice } from './rejections.js';
 import { ago, causeOf, duration, reachabilityOf, sentence, session, timeOf, vacancyOf, vacantFor } from './words.js';
 
 /** A vacancy without a request: its duration and cause, and the command that ends it. */
 export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${displayName(election.name)} has no leader` },
   headline(election),
   h('p', null, bdi(sentence(election.whyVacant ?? vacancyOf(election.cause)))),
+  rejectionAdvice(election),
   h('div', { class: 'actions' }, nextStepButton(election)));
 
 /** The next step is a CLI command line, whose first word is the command. */
@@ -33,7 +35,8 @@ export function requestCard(election) {
     h('div', { class: 'request-head' },
       h('div', null,
         headline(election),
-        h('p', null, h('strong', null, question(election, offered)), ' ', bdi(sentence(request.why)))),
+        h('p', null, h('strong', null, question(election, offered)), ' ', bdi(sentence(request.why))),
+        rejectionAdvice(election)),
       h('div', { class: 'actions' },
         election.pause ? button('resume', 'primary', 'Resume') : button('approve', 'primary', offered ? `Approve ${offered}` : 'Approve'),
         button('reject', 'danger', 'Reject'))),
@@ -59,19 +62,32 @@ export function requestCard(election) {
       h('span', { class: 'digest' }, 'Evidence SHA-256: ', h('code', null, request.evidenceDigest))));
 }
 
-function question({ pause, request: { candidate } }, offered) {
+function question(election, offered) {
+  const { pause, request: { candidate } } = election;
   if (pause) {
     return 'Resume the election before you approve.';
   }
   if (!candidate) {
-    return 'No candidate is eligible.';
+    return rejectedCandidates(election).length > 0 ? 'Only rejected candidates remain.' : 'No candidate is eligible.';
   }
   return ['Promote ', bdi(offered), offered === candidate.member ? null : [' instead of the proposed ', bdi(candidate.member)], '?'];
 }
 
+// The causes that show that the process has stopped the work. A frozen process can lose its lease, be deposed or rejoin, and then write.
+const STOPPED = ['CrashConfirmed', 'Goodbye', 'HandedOver', 'Resigned', 'Unhealthy', 'ServiceFailed'];
+
+function canAct({ leaseHasRunOut, cause, isOldLeaderReplaced }) {
+  if (!leaseHasRunOut) {
+    return ['Yes: its lease may still be valid', 'bad'];
+  }
+  return isOldLeaderReplaced || STOPPED.includes(cause)
+    ? ['No: its leadership has ended', 'good']
+    : ['Its leadership has ended, but a late write is possible', null];
+}
+
 const oldLeader = evidence => [
   pair('Old leader', bdi(session(evidence.oldLeader))),
-  pair('Can it still act?', evidence.leaseHasRunOut ? 'No: its leadership has ended' : 'Yes: its lease may still be valid', evidence.leaseHasRunOut ? 'good' : 'bad'),
+  pair('Can it still act?', ...canAct(evidence)),
   evidence.isOldLeaderReplaced
     ? pair('Its process', ['has exited; a new one responds at its address, so ', bdi(evidence.oldLeader.member), ' will rejoin'], 'warn')
     : pair('Its address', reachabilityOf(evidence.oldLeaderAddress)),

@@ -21,6 +21,7 @@ const CONDITIONS = {
   Led: ['good', 'Led'],
 };
 const NO_CANDIDATE = ['bad', 'No candidate'];
+const ALL_REJECTED = ['bad', 'All rejected'];
 
 const isSelectable = row => Boolean(row) && mayOperate(row.name);
 
@@ -118,11 +119,14 @@ const nameCell = (name, isOpen, aside) => h('th', { scope: 'row', class: 'name' 
 
 const stateBadge = ([kind, text]) => h('span', { class: `state-badge ${kind}` }, text);
 
-function stateOf({ condition, request, isPaused }) {
+function stateOf({ condition, request, isPaused, standbys }) {
   if (request && isPaused) {
     return CONDITIONS.Vacant;
   }
-  return request && !request.candidate ? NO_CANDIDATE : CONDITIONS[condition];
+  if (request && !request.candidate) {
+    return standbys > 0 && !request.hasOtherCandidate ? ALL_REJECTED : NO_CANDIDATE;
+  }
+  return CONDITIONS[condition];
 }
 
 function stateOfSet({ condition, totals }) {
