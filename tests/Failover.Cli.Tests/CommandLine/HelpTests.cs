@@ -1,4 +1,3 @@
-using System.CommandLine;
 using Failover.Cli.CommandLine;
 using Command = System.CommandLine.Command;
 

@@ -1,4 +1,4 @@
-using Failover.Serialization;
+using CoreCodec = Failover.Serialization.CoreCodec;
 
 namespace Failover.Core.Tests.Support;
 
