@@ -175,7 +175,7 @@ internal sealed class GeneratedVacancy
             case Incident.Drain when member is not null:
                 Execute(new OperatorCommand.DrainMember(member, By("bob")));
                 break;
-            case Incident.CrashOfProposed when first.Request?.Candidate is { } proposed:
+            case Incident.CrashOfProposed when first.Request?.Candidate is { } proposed && _running.Contains(proposed.Member):
                 Stop(proposed.Member, isGraceful: false);
                 break;
             case Incident.Restart when member is not null:
