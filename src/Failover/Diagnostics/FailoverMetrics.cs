@@ -208,7 +208,7 @@ internal sealed class FailoverMetrics : IDisposable
 
     /// <summary>Records one attempt of a round. A set's partitions share their series, which would exceed an exporter's limit.</summary>
     public void RoundEnded(
-        string election, PartitionInfo? partition, string round, RoundResult result, TimeSpan duration, DateTimeOffset now)
+        string election, PartitionInfo? partition, string round, RoundResult result, TimeSpan duration, TimeProvider time)
     {
         if (!_roundDuration.IsEnabled && !_lastCompletedRound.IsEnabled)
         {
@@ -220,7 +220,7 @@ internal sealed class FailoverMetrics : IDisposable
         _roundDuration.Record(duration.TotalSeconds, _cluster, electionTag, roundTag, Result(result));
         if (result == RoundResult.Completed)
         {
-            _lastCompletedRound.Record(now.ToUnixTimeSeconds(), _cluster, electionTag, roundTag);
+            _lastCompletedRound.Record(time.GetUtcNow().ToUnixTimeSeconds(), _cluster, electionTag, roundTag);
         }
     }
 

@@ -57,7 +57,7 @@ internal sealed class LoopLeaderService(
                 progress?.OnRoundCompleted();
                 held.Progress?.ReportForServices();
                 retries = null;
-                delay = loop.Interval - time.GetElapsedTime(outcome.StartedAt);
+                delay = loop.Interval - outcome.Duration;
             }
 
             // Rounded up, because a delay of less than a millisecond ends at once.

@@ -8,21 +8,38 @@ namespace Failover.Leaderships;
 internal sealed class RoundRunner(
     IServiceScopeFactory scopes, FailoverMetrics metrics, [FromKeyedServices(FailoverClock.Key)] TimeProvider time)
 {
-    /// <summary>Starts the round on the calling thread. The outcome contains its exception.</summary>
+    /// <summary>Creates the round in a scope, starts it on the calling thread, and disposes of it.</summary>
     public async ValueTask<RoundOutcome> RunAsync(ServiceRun run, CancellationToken lost)
     {
-        var held = run.Leadership;
-        using var span = FailoverActivity.StartRound(held.Election, held.Term, run.Service);
+        using var span = FailoverActivity.StartRound(run.Leadership.Election, run.Leadership.Term, run.Service);
         var startedAt = time.GetTimestamp();
-        var error = await RunInScopeAsync(run, lost).ConfigureAwait(false);
-        var result = FindResult(run, error);
-        if (result == RoundResult.Failed && span is not null)
+        Exception? failure = null;
+        var scope = scopes.CreateAsyncScope();
+#pragma warning disable CA1031 // Any exception from the application's round is retried, or becomes the service's failure.
+        try
         {
-            Fail(span, held, error);
+            scope.ServiceProvider.GetRequiredService<ElectionScope>().Run = run;
+            var round = (ILeaderRound)scope.ServiceProvider.GetRequiredService(run.Use.Job);
+            await round.RunAsync(run.Leadership, lost).ConfigureAwait(false);
+        }
+        catch (Exception error)
+        {
+            failure = error;
         }
 
-        metrics.RoundEnded(held.Election, run.Partition, run.Service, result, time.GetElapsedTime(startedAt), time.GetUtcNow());
-        return new RoundOutcome(result, error, startedAt);
+        try
+        {
+            await scope.DisposeAsync().ConfigureAwait(false);
+        }
+        catch (Exception error)
+        {
+            failure ??= error;
+        }
+#pragma warning restore CA1031
+
+        var outcome = new RoundOutcome(FindResult(run, failure), failure, time.GetElapsedTime(startedAt));
+        Record(run, span, outcome);
+        return outcome;
     }
 
     /// <summary>A round that returns during a stop may have left its work undone, so it has not completed.</summary>
@@ -59,33 +76,13 @@ internal sealed class RoundRunner(
         }
     }
 
-    /// <summary>Creates the round in a scope, runs it and disposes of it. Returns its first exception, or null.</summary>
-    private async Task<Exception?> RunInScopeAsync(ServiceRun run, CancellationToken lost)
+    private void Record(ServiceRun run, GuardedActivity? span, RoundOutcome outcome)
     {
-        Exception? failure = null;
-        var scope = scopes.CreateAsyncScope();
-#pragma warning disable CA1031 // Any exception from the application's round is retried, or becomes the service's failure.
-        try
+        if (span is not null && outcome.Result == RoundResult.Failed)
         {
-            scope.ServiceProvider.GetRequiredService<ElectionScope>().Run = run;
-            var round = (ILeaderRound)scope.ServiceProvider.GetRequiredService(run.Use.Job);
-            await round.RunAsync(run.Leadership, lost).ConfigureAwait(false);
-        }
-        catch (Exception error)
-        {
-            failure = error;
+            Fail(span, run.Leadership, outcome.Error);
         }
 
-        try
-        {
-            await scope.DisposeAsync().ConfigureAwait(false);
-        }
-        catch (Exception error)
-        {
-            failure ??= error;
-        }
-#pragma warning restore CA1031
-
-        return failure;
+        metrics.RoundEnded(run.Leadership.Election, run.Partition, run.Service, outcome.Result, outcome.Duration, time);
     }
 }

@@ -77,9 +77,11 @@ public sealed class RoundMetricsTests : IDisposable
         Listen(harness);
 
         harness.Services.GetRequiredService<FailoverMetrics>().RoundEnded(
-            new ElectionKey("tenant", "Acme").Election, null, "Import", RoundResult.Completed, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+            new ElectionKey("tenant", "Acme").Election, null, "Import", RoundResult.Completed, TimeSpan.Zero, harness.Time);
 
-        await AssertMeasuredAsync("failover.round.duration 0 tenant~* Import completed", "failover.round.last_completed 0 tenant~* Import");
+        await AssertMeasuredAsync(
+            "failover.round.duration 0 tenant~* Import completed",
+            $"failover.round.last_completed {harness.Time.GetUtcNow().ToUnixTimeSeconds()} tenant~* Import");
     }
 
     [Fact]
@@ -95,7 +97,7 @@ public sealed class RoundMetricsTests : IDisposable
         Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
 
         void Record() =>
-            metrics.RoundEnded("shards.0", partition, "Import", RoundResult.Completed, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+            metrics.RoundEnded("shards.0", partition, "Import", RoundResult.Completed, TimeSpan.Zero, TimeProvider.System);
     }
 
     public void Dispose() => _listener.Dispose();
