@@ -43,6 +43,12 @@ internal sealed class PolicySetCommand : PolicyCommand
         call.Printer.Line(
             Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
             Piece.Command($"failover policy reset {selection} --reason TEXT"));
+        if (elections.Count > 1 && Selector.WordsOf(call).State is { } state)
+        {
+            call.Printer.Line(Piece.Warning(
+                $"That command omits '--state {state}', so it also resets the elections in other states. Check it with --dry-run."));
+        }
+
         if (elections.Any(election => election.IsPolicySetByOperator))
         {
             call.Printer.Line(Piece.Warning(

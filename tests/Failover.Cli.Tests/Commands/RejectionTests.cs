@@ -139,6 +139,7 @@ public sealed class RejectionTests
         Assert.Equal(1, await tool.RunAsync("policy", "set", "tenant", "--state", "vacant", "--approvals", "1", "--reason", "n1 is lost"));
 
         Assert.Contains("failover policy reset tenant --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("omits '--state vacant', so it also resets", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("That also discards an operator's earlier override.", tool.Out.Text, StringComparison.Ordinal);
     }
 
