@@ -50,6 +50,6 @@ public sealed class ChaosTests(ITestOutputHelper output)
         Assert.All(steps, step => Assert.True(summary.Steps[$"{step}"] > 0, $"No member reached {step}."));
 
         Assert.True(summary.Acknowledged > 0, "No task was enqueued.");
-        Assert.All(RoundResult.AlwaysChecked, check => Assert.True(summary.Checks[check] > 0, $"Not checked: {check}."));
+        Assert.All(Rounds.RoundResult.AlwaysChecked, check => Assert.True(summary.Checks[check] > 0, $"Not checked: {check}."));
     }
 }
