@@ -17,7 +17,7 @@ internal sealed class StuckServiceGuard(
 {
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.LeaderServiceRunner);
     private bool _hasStoppedHost;
-    private Action? _logHostStop;
+    private Action? _pendingHostStop;
 
     /// <summary>Whether a stuck service has caused the host's shutdown.</summary>
     public bool HasStoppedHost => Volatile.Read(ref _hasStoppedHost);
@@ -41,13 +41,13 @@ internal sealed class StuckServiceGuard(
                 break;
             case StuckServiceAction.StopHost when host.CanStop:
                 EndTerm(run, reason, settings.MaxStopTime);
-                StopHost(run, reason);
+                BeginHostStop(run, reason);
                 break;
         }
     }
 
-    /// <summary>Logs the stop of the host once, if <see cref="ReplaceLeader"/> has requested it.</summary>
-    public void LogHostStop() => Interlocked.Exchange(ref _logHostStop, null)?.Invoke();
+    /// <summary>Logs the reason and stops the host once, if <see cref="ReplaceLeader"/> has decided to.</summary>
+    public void CompleteHostStop() => Interlocked.Exchange(ref _pendingHostStop, null)?.Invoke();
 
     /// <summary>Terminates the process after the timeout, or before its session can expire, unless the term's services end first.</summary>
     private void EndTerm(ServiceRun run, string reason, TimeSpan timeout)
@@ -61,7 +61,7 @@ internal sealed class StuckServiceGuard(
             $"is stuck in term {leadership.Term}, and {reason}");
     }
 
-    private void StopHost(ServiceRun run, string reason)
+    private void BeginHostStop(ServiceRun run, string reason)
     {
         if (Interlocked.Exchange(ref _hasStoppedHost, true))
         {
@@ -70,8 +70,12 @@ internal sealed class StuckServiceGuard(
 
         // A callback can block the host's stop. Meanwhile, a new session would let a successor start alongside the stuck service.
         driver.BeginShutdown();
-        host.Stop($"Leader service {run.Service} is stuck.");
-        _logHostStop = () => _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term, reason);
+        _pendingHostStop = () =>
+        {
+            // Log first, or the process could exit before a slow sink has the event. If the logger blocks, EndTerm ends the process.
+            _logger.StuckServiceStopsHost(run.Leadership.Election, run.Service, run.Leadership.Term, reason);
+            host.Stop($"Leader service {run.Service} is stuck.");
+        };
     }
 
     private void TerminateAt(Func<long?> due, ServiceRun run, string problem) => watchdog.Watch(

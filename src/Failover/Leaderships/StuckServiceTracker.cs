@@ -101,8 +101,8 @@ internal sealed class StuckServiceTracker(
             ApplyActions(entries);
             Report(entries);
 
-            // Log last, because a logger that blocks may be why the service is stuck, and must not prevent the stop or the report.
-            guard.LogHostStop();
+            // This logs, so it comes last: a logger that blocks may be why the service is stuck, and must not prevent the report.
+            guard.CompleteHostStop();
         }
     }
 

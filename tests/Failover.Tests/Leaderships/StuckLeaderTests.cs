@@ -39,17 +39,19 @@ public sealed class StuckLeaderTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task The_host_is_stopped_and_the_service_is_reported_even_if_the_logger_blocks()
+    public async Task The_stop_is_logged_after_the_service_is_reported_and_before_the_host_stops()
     {
         await BecomeStuckAsync();
-        var reported = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _harness.Logs.When("stopping the host", () => reported.SetResult(
-            _harness.Lifetime.StopRequested.Wait(TimeSpan.FromSeconds(20)) && _harness.Driver.Stuck is [{ Service.IsOverdue: true }]));
+        var isInOrder = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _harness.Logs.When("stopping the host", () => isInOrder.SetResult(
+            _harness.Driver.Stuck is [{ Service.IsOverdue: true }] && Environment.ExitCode == _exitCode));
 
         await BecomeUnhealthyAsync();
         await PollAfterAsync(StuckServiceTracker.Interval);
 
-        Assert.True(await reported.Task.SoonAsync());
+        Assert.True(await isInOrder.Task.SoonAsync());
+        await _harness.Lifetime.StopRequested.SoonAsync();
+        Assert.Equal(1, Environment.ExitCode);
         Assert.Single(_harness.Logs.Of(1213));
     }
 
