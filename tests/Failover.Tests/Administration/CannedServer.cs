@@ -28,6 +28,9 @@ internal sealed class CannedServer : IAsyncDisposable
 
     public string Authority => _listener.LocalEndpoint.ToString()!;
 
+    /// <summary>Whether the connection stays open after the response, so that an incomplete body stalls.</summary>
+    public bool KeepsConnection { get; init; }
+
     /// <summary>The next connection's request; empty if the connection closed before anything was sent.</summary>
     public async Task<string> NextAsync() => await _received.Reader.ReadAsync(TestContext.Current.CancellationToken);
 
@@ -74,6 +77,10 @@ internal sealed class CannedServer : IAsyncDisposable
             if (request.Length > 0)
             {
                 await stream.WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {_responses.Dequeue()}"));
+                if (KeepsConnection)
+                {
+                    await stream.CopyToAsync(Stream.Null, _stopping.Token);
+                }
             }
         }
         catch (Exception error) when (error is IOException or System.Security.Authentication.AuthenticationException)

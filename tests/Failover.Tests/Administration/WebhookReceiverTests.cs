@@ -77,6 +77,23 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
+    public async Task An_error_status_is_reported_although_its_body_stalls()
+    {
+        AlertProblem? problem = null;
+
+        // On a busy machine, a short timeout can pass before the status has arrived.
+        for (var milliseconds = 250; problem is null && milliseconds <= 16_000; milliseconds *= 2)
+        {
+            await using var server = new CannedServer(null, NotFound("No such hook")[..^1]) { KeepsConnection = true };
+            using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
+            using var timeout = new CancellationTokenSource(milliseconds);
+            await Record.ExceptionAsync(async () => problem = await webhook.SendAsync(Alert, timeout.Token));
+        }
+
+        Assert.Equal("it returned HTTP 404", problem?.Text);
+    }
+
+    [Fact]
     public async Task A_truncated_response_does_not_end_with_part_of_the_path()
     {
         var padding = new string('x', AlertProblem.MaxQuote - "(hidden)".Length);

@@ -130,8 +130,9 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
             var text = AlertProblem.Quote(HideAddress(Encoding.UTF8.GetString(start, 0, count)));
             return text.Length == 0 ? "" : $" ({text})";
         }
-        catch (Exception error) when (error is IOException or HttpRequestException)
+        catch (Exception error) when (error is IOException or HttpRequestException or OperationCanceledException)
         {
+            // The status still counts if the body breaks off or stalls.
             return "";
         }
     }
