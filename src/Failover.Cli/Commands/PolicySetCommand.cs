@@ -2,6 +2,8 @@ namespace Failover.Cli.Commands;
 
 internal sealed class PolicySetCommand : PolicyCommand
 {
+    private const int MaxNamedInReset = 10;
+
     private readonly PolicyOptions _options = new();
 
     public PolicySetCommand()
@@ -39,16 +41,7 @@ internal sealed class PolicySetCommand : PolicyCommand
                 $"To require approval, use --name {PromotionPolicy.OperatorApprovedName}."));
         }
 
-        var selection = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : LastingSelectionOf(call).ToString();
-        call.Printer.Line(
-            Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
-            Piece.Command($"failover policy reset {selection} --reason TEXT"));
-        if (elections.Count > 1 && Selector.WordsOf(call).State is { } state)
-        {
-            call.Printer.Line(Piece.Warning(
-                $"That command omits '--state {state}', so it also resets the elections in other states. Check it with --dry-run."));
-        }
-
+        PrintReset(call, elections);
         if (elections.Any(election => election.IsPolicySetByOperator))
         {
             call.Printer.Line(Piece.Warning(
@@ -58,10 +51,24 @@ internal sealed class PolicySetCommand : PolicyCommand
 
     protected override string PromptFor(string elections) => $"Change the policy of {elections}?";
 
-    /// <summary>By the time of the reset, a state such as <c>vacant</c> would no longer select these elections.</summary>
-    private SelectionWords LastingSelectionOf(Call call)
+    /// <summary>The suggested reset never selects more elections than were changed, because it would discard their overrides.</summary>
+    private void PrintReset(Call call, IReadOnlyList<ElectionStatus> elections)
     {
-        var selection = Selector.WordsOf(call) with { State = null };
-        return selection.IsEmpty ? selection with { Argument = "*" } : selection;
+        // By the time of the reset, a state such as "vacant" no longer selects these elections.
+        var selection = Selector.WordsOf(call);
+        if (selection.State is not null && elections.Count <= MaxNamedInReset)
+        {
+            selection = SelectionWords.None with { Argument = string.Join(',', elections.Select(election => election.Name)) };
+        }
+
+        var arguments = elections is [var only] ? call.Printer.ArgumentsOf(only.Name) : selection.ToString();
+        call.Printer.Line(
+            Piece.Warning("This overrides the members' settings, also in later deployments, until you run: "),
+            Piece.Command($"failover policy reset {arguments} --reason TEXT"));
+        if (selection.State is { } state)
+        {
+            call.Printer.Line(Piece.Warning(
+                $"Once their state changes, '--state {state}' no longer selects these elections. Then select them by name."));
+        }
     }
 }

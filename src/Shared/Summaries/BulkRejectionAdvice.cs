@@ -1,10 +1,8 @@
 namespace Failover.Shared;
 
-/// <summary>Applies a <c>RejectionAdvice</c> to a whole partition set, group or cluster, if that affects no other election.</summary>
+/// <summary>Applies a <c>RejectionAdvice</c> to a whole partition set or group, if that affects no other election.</summary>
 internal static class BulkRejectionAdvice
 {
-    private const string Everything = "*";
-
     /// <summary>Returns the steps for all of the vacancies, or null if each needs its own.</summary>
     /// <param name="vacancies">The vacancies to end.</param>
     /// <param name="all">Every election that the operator may see, because a command selects from those.</param>
@@ -15,8 +13,13 @@ internal static class BulkRejectionAdvice
             return null;
         }
 
-        var set = vacancies.Select(ElectionSets.NameOf).Distinct().ToArray() is [{ } only] ? only : Everything;
-        ElectionStatus[] selected = [.. all.Where(election => set == Everything || ElectionSets.NameOf(election) == set)];
+        // A command for "*" would affect other elections if it were run by an operator who may see more of them.
+        if (vacancies.Select(ElectionSets.NameOf).Distinct().ToArray() is not [{ } set])
+        {
+            return null;
+        }
+
+        ElectionStatus[] selected = [.. all.Where(election => ElectionSets.NameOf(election) == set)];
         if (selected.Count(election => election.Leader is null) != vacancies.Count)
         {
             return null;

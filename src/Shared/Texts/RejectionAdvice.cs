@@ -94,7 +94,8 @@ internal sealed record RejectionAdvice(IReadOnlyList<PassedOver> Candidates, Pro
         }
         else
         {
-            yield return $"If you cannot restart a candidate, {Override.Warning}.";
+            yield return "A restart also ends that candidate's other leaderships. To keep them, start another replica instead.";
+            yield return $"If you can do neither, {Override.Warning}.";
             yield return $"First lower the approvals: {ApprovalOverride.Lower(vacant ?? arguments)}";
             yield return $"Then promote: {promote}";
             foreach (var command in Override.Restore(arguments))

@@ -38,7 +38,8 @@ public sealed class RejectionTests
             [
                 "Every candidate was rejected, or its request timed out (n2: rejected by bob: it is slow); " +
                 "restart a candidate to get a new request.",
-                "If you cannot restart a candidate, override the second operator, which is audited.",
+                "A restart also ends that candidate's other leaderships. To keep them, start another replica instead.",
+                "If you can do neither, override the second operator, which is audited.",
                 "First lower the approvals: failover policy set dispatcher --approvals 1 --reason TEXT",
                 "Then promote: failover promote dispatcher n2 --reason TEXT",
                 .. restoration,
@@ -127,19 +128,37 @@ public sealed class RejectionTests
     }
 
     [Fact]
-    public async Task Policy_set_names_a_reset_that_still_applies_after_the_promotion_and_what_it_discards()
+    public async Task Unrelated_elections_get_no_common_advice_because_another_operator_may_see_more_of_them()
     {
-        var election = Rejected with { IsPolicySetByOperator = true };
         await using var served = await ServedStatus.StartAsync(new FakeCluster().Status with
         {
-            Elections = [election with { Name = "tenant~a" }, election with { Name = "tenant~b" }],
+            Elections = [.. Enumerable.Range(0, 5).Select(number => Rejected with { Name = $"orders{number}" })],
+        });
+        var tool = new Tool();
+
+        Assert.Equal(0, await tool.RunAsync("status", "--server", served.Url));
+
+        Assert.DoesNotContain("'*'", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("See why: failover explain orders0", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(2, "failover policy reset orders0,orders1 --reason TEXT", false)]
+    [InlineData(11, "failover policy reset --state vacant --reason TEXT", true)]
+    public async Task Policy_set_names_a_reset_of_only_the_changed_elections_and_what_it_discards(int count, string reset, bool mayExpire)
+    {
+        var election = Rejected with { IsPolicySetByOperator = true };
+        var led = election with { Name = "payroll", Leader = FakeCluster.Led("n2", 5).Leader, PassedOver = [] };
+        await using var served = await ServedStatus.StartAsync(new FakeCluster().Status with
+        {
+            Elections = [.. Enumerable.Range(0, count).Select(number => election with { Name = $"orders{number}" }), led],
         });
         var tool = new Tool { Answer = "n" }.With("FAILOVER_SERVERS", served.Url);
 
-        Assert.Equal(1, await tool.RunAsync("policy", "set", "tenant", "--state", "vacant", "--approvals", "1", "--reason", "n1 is lost"));
+        Assert.Equal(1, await tool.RunAsync("policy", "set", "--state", "vacant", "--approvals", "1", "--reason", "n1 is lost"));
 
-        Assert.Contains("failover policy reset tenant --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("omits '--state vacant', so it also resets", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains(reset, tool.Out.Text, StringComparison.Ordinal);
+        Assert.Equal(mayExpire, tool.Out.Text.Contains("'--state vacant' no longer selects these elections", StringComparison.Ordinal));
         Assert.Contains("That also discards an operator's earlier override.", tool.Out.Text, StringComparison.Ordinal);
     }
 

@@ -61,7 +61,7 @@ internal sealed partial class SimulatedOperators(ServedCore served, GeneratedVac
 
         bool IsPossible(Way way) => way.Kind switch
         {
-            Way.StartReplica => !hasCandidate && vacancy.StoppedMember is not null,
+            Way.StartReplica => vacancy.StoppedMember is not null,
             Way.Restart => hasCandidate,
             _ => true,
         };

@@ -135,9 +135,10 @@ internal sealed class ElectionExplainer(
         }
 
         var steps = rejection.Steps(election, ranking: null);
-        return context.State.BalanceScopeOf(election).Length == 0
+        var set = NameSyntax.GroupOf(election) ?? context.State.BalanceScopeOf(election);
+        return set.Length == 0
             ? steps
-            : steps.Append("If several elections are affected, 'failover status' may have commands for all of them.");
+            : steps.Append($"If several elections are affected, 'failover status --name {set}' may have commands for all of them.");
     }
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)

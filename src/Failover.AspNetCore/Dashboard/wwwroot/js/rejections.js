@@ -38,7 +38,8 @@ function stepsOf(election, ranking) {
   }
   return [
     h('p', null, h('strong', null, 'Restart a candidate to get a new request.'),
-      ` If you cannot, override the ${policy.approvals > 2 ? 'other operators' : 'second operator'}, which is audited.`,
+      ' That also ends its other leaderships. To keep them, start another replica instead.',
+      ` If you can do neither, override the ${policy.approvals > 2 ? 'other operators' : 'second operator'}, which is audited.`,
       ' Note the last step, because this advice disappears after the first.'),
     h('ol', null,
       h('li', null, 'In ', control('Edit policy'), ', lower the required approvals to 1.'),
