@@ -40,6 +40,7 @@ internal sealed record PolicyEvaluation(long Id, string Election, long Term, int
     public Link? Evaluator { get; init; }
 
     /// <summary>The verdict, or null while the first one is pending. A pending repeat or retry keeps the preceding one.</summary>
+    /// <remarks>A repeat follows <c>Wait</c>, and a retry follows <see cref="Obsolescence.MayHaveBeenCrowdedOut"/>.</remarks>
     public PromotionVerdict? Verdict { get; init; }
 
     public bool IsRunning { get; init; } = true;
