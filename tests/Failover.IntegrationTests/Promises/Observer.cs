@@ -18,6 +18,9 @@ internal sealed class Observer : IAsyncDisposable
     /// <summary>The vacancies, by their identity without measurements.</summary>
     private readonly Dictionary<Vacancy, Vacancy> _vacancies = [];
 
+    /// <summary>The vacancies before an election's first leader. The audit trail records only their end.</summary>
+    private readonly HashSet<Problem> _firstVacancies = [];
+
     /// <summary>How long the current sender of notifications has been able to observe each open vacancy.</summary>
     private Dictionary<Vacancy, TimeSpan> _open = [];
     private Replica? _coordinator;
@@ -39,10 +42,12 @@ internal sealed class Observer : IAsyncDisposable
     /// <summary>Returns every problem so far, from all sources.</summary>
     public IReadOnlyList<Problem> ReadProblems()
     {
-        var ledger = ReadLedger();
-        var beforeFirstLeader = ReadVacancies().Where(vacancy => vacancy is { IsFirst: true, Request: 0 }).Select(vacancy =>
-            new Problem("nobody-leads", vacancy.Election!, vacancy.Began) { Ended = vacancy.IsOpen ? null : vacancy.LastSeen });
-        return [.. ledger.Problems, .. ledger.FailingWork, .. ledger.LeaderLosses, .. beforeFirstLeader, .. _application.Problems.Read()];
+        lock (_lock)
+        {
+            var ledger = ReadLedger();
+            var firstVacancies = _firstVacancies.Select(vacancy => vacancy with { Ended = ledger.FindEndOf(vacancy) });
+            return [.. ledger.Problems, .. ledger.FailingWork, .. ledger.LeaderLosses, .. firstVacancies, .. _application.Problems.Read()];
+        }
     }
 
     /// <summary>Includes everything that any member has applied by now.</summary>
@@ -62,6 +67,7 @@ internal sealed class Observer : IAsyncDisposable
         {
             ReadAudit();
             RecordOutages();
+            RecordFirstVacancies();
             var now = TimeProvider.System.GetUtcNow();
             var connected = _application.Connected.ToArray();
             var coordinator = connected.FirstOrDefault(replica => replica.Operations.Status.Coordinator == replica.Member.Name);
@@ -89,7 +95,7 @@ internal sealed class Observer : IAsyncDisposable
     {
         foreach (var election in elections.Where(election => election.Leader is null))
         {
-            yield return new Vacancy(election.Name, election.Since) { IsFirst = election.History.Count == 0 };
+            yield return new Vacancy(election.Name, election.Since);
             if (election.Request is { } request)
             {
                 yield return new Vacancy(election.Name, request.OpenedAt, request.Number);
@@ -125,6 +131,15 @@ internal sealed class Observer : IAsyncDisposable
             }
         }
     }
+
+    /// <summary>
+    /// Reads every member, because a restarted coordinator has no session at first, and its successor reports what it saw meanwhile.
+    /// </summary>
+    private void RecordFirstVacancies() => _firstVacancies.UnionWith(
+        from replica in _application.Connected
+        from election in replica.Operations.Status.Elections
+        where election is { Leader: null, History.Count: 0 }
+        select new Problem("nobody-leads", election.Name, election.Since));
 
     private void ReadAudit()
     {

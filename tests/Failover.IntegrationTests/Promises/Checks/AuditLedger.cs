@@ -11,6 +11,7 @@ internal sealed class AuditLedger
     private readonly List<Problem> _endedProblems = [];
     private readonly List<AuditRecord> _failures = [];
     private readonly List<AuditRecord> _losses = [];
+    private readonly List<AuditRecord> _vacancyEnds = [];
 
     /// <summary>The command that drained each member, or null if it has been undrained.</summary>
     private readonly Dictionary<string, Signature?> _drains = [];
@@ -54,6 +55,10 @@ internal sealed class AuditLedger
         .Select(sixth => new Problem(Problem.LeaderLosses, sixth.Election!, sixth.At));
 
     public ElectionFacts FactsOf(string election) => _elections.GetValueOrDefault(election) ?? new ElectionFacts();
+
+    /// <summary>Returns when a promotion or a removal ended the vacancy, or null while it lasts.</summary>
+    public DateTimeOffset? FindEndOf(Problem vacancy) =>
+        _vacancyEnds.Find(record => record.Election == vacancy.Subject && record.At >= vacancy.Began)?.At;
 
     private static Problem[] ProblemOf(AuditRecord record) => record.Verb switch
     {
@@ -106,6 +111,7 @@ internal sealed class AuditLedger
             // A vacancy that ends in the entry in which it began was never visible.
             var visible = facts.Since.Where(earlier => earlier.Index < record.Index);
             _endedProblems.AddRange(visible.SelectMany(ProblemOf).Select(problem => problem with { Ended = record.At }));
+            _vacancyEnds.Add(record);
         }
 
         if (record is { Verb: "vacated", Cause: VacancyCause.ServiceFailed or VacancyCause.CrashConfirmed })

@@ -115,6 +115,19 @@ public sealed class CheckerTests
     }
 
     [Fact]
+    public void A_first_vacancy_lasts_until_the_next_promotion_or_removal_of_its_election()
+    {
+        var trail = new AuditTrailBuilder(Acme).Promote("n1").Add("election-removed");
+        var vacancy = new Problem("nobody-leads", Acme, trail.Now.AddSeconds(0.5));
+        Assert.Null(trail.Add("paused").Ledger.FindEndOf(vacancy));
+
+        var promotedAt = trail.Promote("n2").Now;
+        Assert.Equal(promotedAt, trail.Add("election-removed").Ledger.FindEndOf(vacancy));
+        Assert.Equal(trail.Now, trail.Ledger.FindEndOf(vacancy with { Began = promotedAt.AddSeconds(0.5) }));
+        Assert.Null(trail.Ledger.FindEndOf(vacancy with { Subject = "manual-2~other" }));
+    }
+
+    [Fact]
     public void A_command_must_report_the_services_that_it_started_and_the_elections_that_still_wait()
     {
         var (ledger, run) = (AfterCrash().Promote("n2", Alice, Bob).Ledger, new ServiceRun(Acme, 2, "n2"));

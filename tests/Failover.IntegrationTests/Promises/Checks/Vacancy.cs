@@ -6,9 +6,6 @@ namespace Failover.IntegrationTests.Promises.Checks;
 /// <param name="Request">The number of the request, or 0 for the whole vacancy.</param>
 internal sealed record Vacancy(string? Election, DateTimeOffset Began, long Request = 0)
 {
-    /// <summary>Whether the election has never had a leader.</summary>
-    public bool IsFirst { get; init; }
-
     /// <summary>The longest time for which one sender could observe it. Stalls of the test's process do not count.</summary>
     public TimeSpan Observed { get; init; }
 
