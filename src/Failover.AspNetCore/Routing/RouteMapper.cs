@@ -1,5 +1,5 @@
+using Failover.AspNetCore.Access;
 using Failover.AspNetCore.Responses;
-using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Timeouts;
@@ -11,10 +11,6 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>Maps the table of routes.</summary>
 internal static class RouteMapper
 {
-    // Replaces the application's fallback policy, which may be meant for other users or name another authentication scheme.
-    // RequestAuthorizer does the authorization. Policies that the application adds to the group (RequireAuthorization) still apply.
-    private static readonly AuthorizationPolicy AllowAll = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
-
     // Ordered after the real endpoints but before the application's fallback, which would return a page for a misspelled command.
     private const int OtherMethods = 1;
     private const int OtherPaths = 2;
@@ -35,7 +31,8 @@ internal static class RouteMapper
         }
 
         group.Map("/{**path}", RejectPathAsync).WithOrder(OtherPaths);
-        group.WithMetadata(AllowAll).ExcludeFromDescription();
+        group.ExcludeFromDescription();
+        ((IEndpointConventionBuilder)group).Finally(ImplicitPolicies.Suppress);
 
         // An output cache would also make a request wait for an equal one in progress, such as an event stream.
         group.WithMetadata(new OutputCacheAttribute { NoStore = true });

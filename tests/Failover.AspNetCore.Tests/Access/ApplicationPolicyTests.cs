@@ -1,0 +1,174 @@
+using System.Net;
+using System.Security.Claims;
+using System.Text.Encodings.Web;
+using Failover.AspNetCore.Tests.Support;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using static System.Net.HttpStatusCode;
+
+namespace Failover.AspNetCore.Tests.Access;
+
+/// <summary>Which of the application's own policies apply to the endpoints, with and without the authorization middleware.</summary>
+public sealed class ApplicationPolicyTests
+{
+    private const string Customer = "name=carol;role=customers";
+
+    private static readonly AuthorizationPolicy CustomersOnly =
+        new AuthorizationPolicyBuilder(CustomerScheme.Name).RequireRole("customers").Build();
+
+    private static readonly Responses Unrestricted = new(Anonymous: OK, Customer: OK, Operator: OK);
+    private static readonly Responses SignedInOnly = new(Anonymous: Unauthorized, Customer: OK, Operator: OK);
+    private static readonly Responses OperatorsOnly = new(Anonymous: Unauthorized, Customer: Forbidden, Operator: OK);
+
+    [Fact]
+    public async Task An_application_without_authorization_services_serves_the_public_endpoints()
+    {
+        await using var host = await OperatorHost.StartBareAsync();
+
+        Assert.Equal(Unrestricted, await GetLeaderAsync(host, "/failover"));
+    }
+
+    [Fact]
+    public async Task An_application_that_calls_UseRouting_does_not_need_UseAuthorization()
+    {
+        await using var host = await OperatorHost.StartAsync(routes: app => app.UseRouting());
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Fact]
+    public async Task The_fallback_policy_does_not_apply_or_replace_the_user()
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapGet("/orders", () => ""),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder().SetFallbackPolicy(CustomersOnly));
+
+        using var other = await host.GetAsync("/orders");
+        Assert.Equal(Forbidden, other.StatusCode);
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Theory]
+    [InlineData(ServiceLifetime.Singleton)]
+    [InlineData(ServiceLifetime.Transient)]
+    public async Task The_fallback_policy_of_a_custom_provider_does_not_apply_or_replace_the_user(ServiceLifetime lifetime)
+    {
+        await using var host = await OperatorHost.StartAsync(services: services => AddCustomerScheme(services).Add(
+            new ServiceDescriptor(typeof(IAuthorizationPolicyProvider), typeof(CustomerFallbackProvider), lifetime)));
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Fact]
+    public async Task RequireAuthorization_without_a_policy_applies_the_default_policy()
+    {
+        await using var host = await OperatorHost.StartAsync(routes: app =>
+        {
+            app.MapFailover("/direct").RequireAuthorization();
+            app.MapGroup("/admin").RequireAuthorization().MapFailover();
+        });
+
+        Assert.Equal(SignedInOnly, await GetLeaderAsync(host, "/direct"));
+        Assert.Equal(SignedInOnly, await GetLeaderAsync(host, "/admin/failover"));
+        Assert.Equal(OperatorsOnly, await GetStatusAsync(host, "/admin/failover"));
+        Assert.Equal(Unrestricted, await GetLeaderAsync(host, "/failover"));
+    }
+
+    [Fact]
+    public async Task RequireAuthorization_without_a_policy_also_applies_if_there_is_a_fallback_policy()
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapGroup("/admin").RequireAuthorization().MapFailover(),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder().SetFallbackPolicy(CustomersOnly));
+
+        Assert.Equal(SignedInOnly, await GetLeaderAsync(host, "/admin/failover"));
+        Assert.Equal(OperatorsOnly, await GetStatusAsync(host, "/admin/failover"));
+    }
+
+    [Fact]
+    public async Task A_requirement_that_names_only_a_scheme_applies()
+    {
+        await using var host = await OperatorHost.StartAsync(routes: app =>
+            app.MapFailover("/direct").RequireAuthorization(new AuthorizeAttribute { AuthenticationSchemes = TestScheme.Name }));
+
+        Assert.Equal(SignedInOnly, await GetLeaderAsync(host, "/direct"));
+    }
+
+    [Fact]
+    public async Task A_named_policy_applies_instead_of_the_default_policy()
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapGroup("/admin").RequireAuthorization("Everyone").MapFailover(),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder()
+                .SetDefaultPolicy(CustomersOnly)
+                .AddPolicy("Everyone", policy => policy.RequireAssertion(_ => true)));
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/admin/failover");
+    }
+
+    [Fact]
+    public async Task AllowAnonymous_exempts_the_endpoints_from_a_group_and_keeps_the_policies_of_Failover()
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapGroup("/admin").RequireAuthorization().MapFailover().AllowAnonymous(),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder().SetDefaultPolicy(CustomersOnly));
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/admin/failover");
+    }
+
+    // Failover's policies name no scheme here, so they would deny the operator if CustomerScheme had replaced the user.
+    private static async Task AssertOnlyFailoverPoliciesApplyAsync(OperatorHost host, string prefix)
+    {
+        Assert.Equal(Unrestricted, await GetLeaderAsync(host, prefix));
+        Assert.Equal(OperatorsOnly, await GetStatusAsync(host, prefix));
+        Assert.Equal(OperatorsOnly, await SendAsync(user => host.PostAsync($"{prefix}/elections/orders/resume", "{}", user)));
+        Assert.Single(host.Operations.Commands);
+    }
+
+    private static Task<Responses> GetLeaderAsync(OperatorHost host, string prefix) =>
+        SendAsync(user => host.GetAsync($"{prefix}/elections/elsewhere/leader", user));
+
+    private static Task<Responses> GetStatusAsync(OperatorHost host, string prefix) =>
+        SendAsync(user => host.GetAsync($"{prefix}/status", user));
+
+    private static async Task<Responses> SendAsync(Func<(string Name, string? Value), Task<HttpResponseMessage>> send)
+    {
+        using var anonymous = await send((TestScheme.Header, null));
+        using var customer = await send((TestScheme.Header, Customer));
+        using var @operator = await send((TestScheme.Header, OperatorHost.Operator));
+        return new Responses(anonymous.StatusCode, customer.StatusCode, @operator.StatusCode);
+    }
+
+    private static IServiceCollection AddCustomerScheme(IServiceCollection services) =>
+        services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, CustomerScheme>(CustomerScheme.Name, null).Services;
+
+    private sealed record Responses(HttpStatusCode Anonymous, HttpStatusCode Customer, HttpStatusCode Operator);
+
+    /// <summary>Authenticates every request as a guest, who is neither a customer nor an operator.</summary>
+    private sealed class CustomerScheme(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
+        : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+    {
+        public const string Name = "Customers";
+
+        protected override Task<AuthenticateResult> HandleAuthenticateAsync()
+        {
+            var guest = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, "guest")], Name));
+            return Task.FromResult(AuthenticateResult.Success(new AuthenticationTicket(guest, Name)));
+        }
+    }
+
+    private sealed class CustomerFallbackProvider(IOptions<AuthorizationOptions> options) : IAuthorizationPolicyProvider
+    {
+        private readonly DefaultAuthorizationPolicyProvider _configured = new(options);
+
+        public Task<AuthorizationPolicy?> GetPolicyAsync(string policyName) => _configured.GetPolicyAsync(policyName);
+
+        public Task<AuthorizationPolicy> GetDefaultPolicyAsync() => _configured.GetDefaultPolicyAsync();
+
+        public Task<AuthorizationPolicy?> GetFallbackPolicyAsync() => Task.FromResult<AuthorizationPolicy?>(CustomersOnly);
+    }
+}
