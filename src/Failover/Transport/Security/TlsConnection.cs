@@ -99,7 +99,9 @@ internal sealed class TlsConnection : Connection
         catch (AuthenticationException exception)
         {
             onNoTls?.Invoke();
-            throw new HandshakeException($"the TLS handshake failed: {exception.Message}");
+
+            // The outer message is often only "see inner exception".
+            throw new HandshakeException($"the TLS handshake failed: {exception.GetBaseException().Message}");
         }
         catch (Exception exception) when (exception is not ClosedLocallyException && !IsClosedLocally && CertificateProblem is null)
         {

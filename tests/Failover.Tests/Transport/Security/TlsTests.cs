@@ -309,7 +309,8 @@ public sealed class TlsTests
 
         var error = await Assert.ThrowsAnyAsync<IOException>(() => a.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
 
-        Assert.Equal("It cannot be read.", error.Message);
+        // .NET 11 reports the error as a failed handshake, which adds a prefix.
+        Assert.EndsWith("It cannot be read.", error.Message, StringComparison.Ordinal);
         await a.DisposeAsync();
     }
 
