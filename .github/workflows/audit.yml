@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: global.json
+          dotnet-version: 10.0.x
       # Clearing the exemptions of Directory.Build.props makes errors of NU1900 (the advisories could not be downloaded)
       # and NU1901 to NU1904 (a vulnerability of any severity).
       - run: dotnet restore Failover.sln --force -p:NuGetAudit=true -p:NuGetAuditMode=all -p:WarningsNotAsErrors=

@@ -34,5 +34,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: global.json
+          dotnet-version: 10.0.x
       - run: .ci/run

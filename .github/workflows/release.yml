@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: global.json
+          dotnet-version: 10.0.x # With global.json, this action would install the unpatched 10.0.100.
       - name: Check that the tag matches the version
         run: |
           version=$(dotnet msbuild src/Failover -getProperty:VersionPrefix)
@@ -65,7 +65,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: global.json
+          dotnet-version: 10.0.x
       - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native
       - run: native/failover --version
       - name: Check that glibc 2.34 suffices
