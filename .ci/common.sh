@@ -11,7 +11,7 @@ if [[ ! ${FAILOVER_TEST_LEVEL,,} =~ ^(ci|long)$ ]]; then
 fi
 
 status=0
-wine_passed=0 wine_failed=0 wine_skipped=0
+direct_passed=0 direct_failed=0 direct_skipped=0
 scratch=$(mktemp -d)
 
 clean_up() {
@@ -103,28 +103,39 @@ record_tests() { record_results "${@:2}" --hangdump --hangdump-type Mini --hangd
 
 test_projects() { grep -l '"xunit.v3"' tests/*/*.csproj | cut -d / -f 2; }
 
-# wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project. A program counts as one test.
+is_in_readme_tests() { grep -qF "/$1.csproj" tests/Quick.slnf; }
+
+# wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project.
 wine_run() {
-  local minutes=$1 result=0 total errors failed skipped
-  shift
   if [ "$(id -u)" -ne 0 ] && ! hash wine x86_64-w64-mingw32-gcc 2>/dev/null; then
     echo "skipped: requires the packages wine, wine64 and gcc-mingw-w64-x86-64-win32"
-    wine_skipped=$((wine_skipped + 1))
+    direct_skipped=$((direct_skipped + 1))
     return 0
   fi
 
-  timeout --signal KILL "${minutes}m" .ci/wine/run "$@" </dev/null 2>&1 | without_colors | tee "$scratch/wine" || result=1
+  record_direct_run "$1" .ci/wine/run "${@:2}"
+}
+
+# test_on_newest_dotnet MINUTES PROJECT
+test_on_newest_dotnet() { record_direct_run "$1" .ci/newest-dotnet test "$2"; }
+
+# record_direct_run MINUTES SCRIPT start|test PROJECT [ARGUMENT...] runs a project without "dotnet test", and adds the results to the
+# totals. A program counts as one test.
+record_direct_run() {
+  local minutes=$1 script=$2 result=0 total errors failed skipped
+  shift 2
+  timeout --signal KILL "${minutes}m" "$script" "$@" </dev/null 2>&1 | without_colors | tee "$scratch/direct" || result=1
   read -r total errors failed skipped < <(
-    sed -n 's/.*Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\).*/\1 \2 \3 \4/p' "$scratch/wine")
+    sed -n 's/.*Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\).*/\1 \2 \3 \4/p' "$scratch/direct")
   if [ "$1" = test ] && [ "${total:-0}" -eq 0 ]; then
     echo "no test results were found"
     result=1
   fi
 
   if [ "${total:-0}" -eq 0 ]; then total=1 errors=0 failed=$result skipped=0; fi
-  wine_passed=$((wine_passed + total - failed - skipped))
-  wine_skipped=$((wine_skipped + skipped))
-  wine_failed=$((wine_failed + (failed + errors > 0 ? failed + errors : result)))
+  direct_passed=$((direct_passed + total - failed - skipped))
+  direct_skipped=$((direct_skipped + skipped))
+  direct_failed=$((direct_failed + (failed + errors > 0 ? failed + errors : result)))
   return "$result"
 }
 
@@ -135,13 +146,13 @@ finish() {
   local passed failed skipped hung
   passed=$(count succeeded) failed=$(count failed) skipped=$(count skipped)
 
-  # The log exists only if "dotnet test" ran, which the native and Wine steps of .ci/long do not use.
+  # The log exists only if "dotnet test" ran, which some steps of .ci/long do not use.
   if [ -z "$passed" ] && [ -e "$scratch/log" ]; then
     echo "no test results were found"
     failed=1
   fi
 
-  passed=$((${passed:-0} + wine_passed)) failed=$((${failed:-0} + wine_failed)) skipped=$((${skipped:-0} + wine_skipped))
+  passed=$((${passed:-0} + direct_passed)) failed=$((${failed:-0} + direct_failed)) skipped=$((${skipped:-0} + direct_skipped))
 
   # A failed build must not end with "0 failed".
   if ((status != 0 && passed + failed == 0)); then failed=1; fi

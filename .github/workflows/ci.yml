@@ -1,4 +1,4 @@
-# Runs the linters, the format check, and all tests of the level "ci".
+# Runs the linters, the format check, and all tests of the level "ci". Also runs the README's commands with the newest SDK.
 name: CI
 
 on:
@@ -36,3 +36,38 @@ jobs:
         with:
           dotnet-version: 10.0.x
       - run: .ci/run
+
+  # A job's container must be known before its steps run.
+  newest-version:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      version: ${{ steps.read.outputs.version }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: read
+        run: echo "version=$(.ci/newest-dotnet version)" >>"$GITHUB_OUTPUT"
+
+  # What a new user does: the README's commands, on a machine that has only the newest SDK.
+  readme:
+    needs: newest-version
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    container:
+      image: mcr.microsoft.com/dotnet/sdk:${{ needs.newest-version.outputs.version }}
+      options: --init
+    steps:
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Run the commands of the README's first screen
+        shell: bash
+        run: |
+          unset CI # It would enable the analyzers, and make errors of warnings.
+          commands=$(sed -n '/^dotnet run /p; /^dotnet test /{p;q}' README.md)
+          test -n "$commands"
+          bash -ex -c "$commands"

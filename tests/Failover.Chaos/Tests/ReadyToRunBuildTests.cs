@@ -10,6 +10,7 @@ public sealed class ReadyToRunBuildTests : IDisposable
     public async Task Without_the_runtime_of_the_SDK_the_step_is_skipped_and_its_old_output_is_deleted()
     {
         Requires.Unix("the ReadyToRun build of the members");
+        Requires.Sdk("MSBuild");
         var project = Path.Combine(Repository.Root, "tests", "Programs", "TaskDispatch.Ahead");
         var outdated = Path.Combine(_output.CreateSubdirectory("ahead").FullName, "TaskDispatch.dll");
         await File.WriteAllTextAsync(outdated, "", TestContext.Current.CancellationToken);

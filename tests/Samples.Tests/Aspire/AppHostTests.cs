@@ -18,6 +18,7 @@ public sealed class AppHostTests : IDisposable
     public async Task The_next_replica_leads_and_the_dashboard_has_heard_of_all()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The replicas are found in /proc.");
+        Requires.Sdk("Aspire, which starts the replicas with 'dotnet run'");
         var started = new OrchestratedProcesses(_home.FullName);
         try
         {
