@@ -43,6 +43,17 @@ public sealed class GroupRecipeTests
     }
 
     [Fact]
+    public async Task The_client_of_the_import_has_a_short_timeout()
+    {
+        await using var cluster = CreateCluster("class ImportWorker");
+        var member = await cluster.StartVoterAsync();
+
+        using var client = member.Get<IHttpClientFactory>().CreateClient("ImportWorker");
+
+        Assert.Equal(TimeSpan.FromSeconds(10), client.Timeout);
+    }
+
+    [Fact]
     public async Task The_health_endpoint_is_unchanged_while_the_voters_are_down()
     {
         using ReservedPort b = new(), c = new();

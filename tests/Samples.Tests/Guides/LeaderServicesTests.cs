@@ -20,7 +20,7 @@ public sealed class LeaderServicesTests
         """;
 
     private static readonly Func<WebApplicationBuilder, WebApplication> Loop =
-        new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("AddLeaderLoop<InvoiceSender>");
+        new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("class InvoiceSender");
 
     [Fact]
     public async Task The_loop_works_on_the_leader_and_leaves_the_application_unchanged()
@@ -45,6 +45,27 @@ public sealed class LeaderServicesTests
 
         await Eventually.TrueAsync(() => rounds > 1);
         Assert.Equal(1, member.Election.Leadership?.Term);
+        Assert.Empty(cluster.Errors);
+    }
+
+    [Fact]
+    public async Task A_replica_whose_work_is_switched_off_leaves_the_leadership_to_a_later_one()
+    {
+        var recipe = new DocsPage(Page, edit: code => code + TestInvoices).LoadApplication("var sendsInvoices");
+        var example = recipe.Method.Module;
+        await using var cluster = new RecipeCluster(builder =>
+        {
+            builder.Configuration["SendInvoices"] = $"{builder.Configuration["Failover:Member"] == "b"}";
+            builder.Services.AddSingleton(() => Task.CompletedTask);
+            builder.Services.AddScoped(example.GetType("IInvoices")!, example.GetType("TestInvoices")!);
+            return recipe(builder);
+        });
+        await cluster.StartVoterAsync();
+
+        var worker = await cluster.JoinAsync("b");
+
+        var leadership = await worker.Election.WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync();
+        Assert.Equal(1, leadership.Term);
         Assert.Empty(cluster.Errors);
     }
 
