@@ -27,6 +27,10 @@ public sealed class LeaderLoopOptions
     /// A round keeps its slot until it ends, even if it ignores its token, but the delay before a retry holds none. The interval counts
     /// from the round's real start. <see cref="RetryPeriod"/> includes the waiting, and a retry that is waiting when it ends still runs.
     /// </para>
+    /// <para>
+    /// While the running rounds report progress, the others can wait indefinitely without a failure. The gauge
+    /// <c>failover.round.longest_wait</c> shows how long the oldest of them has waited, so alert if it exceeds the delay that you accept.
+    /// </para>
     /// </remarks>
     public int? MaxConcurrency { get; set; }
 }

@@ -38,6 +38,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly GuardedMeter.Recorder<int> _stuckServices;
     private readonly GuardedMeter.Recorder<double> _roundDuration;
     private readonly GuardedMeter.Recorder<long> _lastCompletedRound;
+    private readonly ConcurrentQueue<LimitedLoop> _limitedLoops = [];
     private readonly ConcurrentDictionary<string, bool> _isKeySourceFailing = [];
     private readonly GuardedMeter.Recorder<long> _requests;
     private readonly GuardedMeter.Recorder<long> _refusedRaftTerms;
@@ -90,6 +91,8 @@ internal sealed class FailoverMetrics : IDisposable
             "Duration of each attempt of a loop's round, by result.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = RoundBuckets });
         _lastCompletedRound = _meter.CreateGauge<long>("failover.round.last_completed", "s", "Unix time of a loop's last completed round.");
+        _meter.CreateObservableGauge(
+            "failover.round.longest_wait", ObserveLongestWaits, "s", "Time for which a loop's oldest waiting round has waited for a slot.");
         _meter.CreateObservableGauge(
             "failover.key_source.failing", ObserveKeySources, "{source}", "Whether the latest read of a group's keys failed.");
         _requests = _meter.CreateCounter<long>("failover.requests", "{request}", "Promotion requests that were opened or escalated.");
@@ -206,7 +209,7 @@ internal sealed class FailoverMetrics : IDisposable
 
     public void ServiceFailed(string election) => _serviceFailures.Record(1, _cluster, Election(election));
 
-    /// <summary>Records one attempt of a round. A set's partitions share their series, which would exceed an exporter's limit.</summary>
+    /// <summary>Records one attempt of a round.</summary>
     public void RoundEnded(
         string election, PartitionInfo? partition, string round, RoundResult result, TimeSpan duration, TimeProvider time)
     {
@@ -215,14 +218,18 @@ internal sealed class FailoverMetrics : IDisposable
             return;
         }
 
-        var electionTag = Election(partition is null ? election : $"{partition.Set}.*");
-        var roundTag = new KeyValuePair<string, object?>("failover.round", round);
+        var electionTag = LoopElection(election, partition);
+        var roundTag = Round(round);
         _roundDuration.Record(duration.TotalSeconds, _cluster, electionTag, roundTag, Result(result));
         if (result == RoundResult.Completed)
         {
             _lastCompletedRound.Record(time.GetUtcNow().ToUnixTimeSeconds(), _cluster, electionTag, roundTag);
         }
     }
+
+    /// <summary>Starts a loop's series of <c>failover.round.longest_wait</c>. Call it once, for any of its keys or partitions.</summary>
+    public void LimitedLoopAdded(string election, PartitionInfo? partition, string round, Func<TimeSpan> longestWait) =>
+        _limitedLoops.Enqueue(new LimitedLoop(LoopElection(election, partition), Round(round), longestWait));
 
     public void ServiceStuck(string election) => _stuckServices.Record(1, _cluster, Election(election));
 
@@ -236,6 +243,12 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>A counter's series cannot end, so the elections of a group, which come and go, share one.</summary>
     private static KeyValuePair<string, object?> Election(string election) =>
         new(ElectionTag, NameSyntax.GroupOf(election) is { } group ? NameSyntax.AllOf(group) : election);
+
+    /// <summary>A set's partitions share the series of a loop, which would otherwise exceed an exporter's limit.</summary>
+    private static KeyValuePair<string, object?> LoopElection(string election, PartitionInfo? partition) =>
+        Election(partition is null ? election : $"{partition.Set}.*");
+
+    private static KeyValuePair<string, object?> Round(string round) => new("failover.round", round);
 
     private static KeyValuePair<string, object?> Receiver(string receiver) => new("failover.receiver", receiver);
 
@@ -302,6 +315,11 @@ internal sealed class FailoverMetrics : IDisposable
     private IEnumerable<Measurement<int>> ObserveKeySources() =>
         _isKeySourceFailing.Select(source => new Measurement<int>(source.Value ? 1 : 0, _cluster, new(ElectionTag, source.Key)));
 
+    /// <summary>Two classes of one election can have the same name. An exporter would keep only the last of their values.</summary>
+    private IEnumerable<Measurement<double>> ObserveLongestWaits() => _limitedLoops
+        .GroupBy(loop => (loop.Election, loop.Round), loop => loop.LongestWait())
+        .Select(waits => new Measurement<double>(waits.Max().TotalSeconds, _cluster, waits.Key.Election, waits.Key.Round));
+
     private IEnumerable<Measurement<long>> ObserveLogSize() =>
         LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];
 
@@ -322,4 +340,7 @@ internal sealed class FailoverMetrics : IDisposable
         Certificates is { } certificates
             ? [new Measurement<double>((certificates.Expires - certificates.Begins).TotalSeconds, _cluster)]
             : [];
+
+    private sealed record LimitedLoop(
+        KeyValuePair<string, object?> Election, KeyValuePair<string, object?> Round, Func<TimeSpan> LongestWait);
 }

@@ -15,6 +15,7 @@ internal sealed class LoopLeaderService(
     RoundRunner rounds,
     RetryJitter jitter,
     RepeatedErrors repeats,
+    FailoverMetrics metrics,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
     GuardedLoggerFactory loggers) : LeaderService
 {
@@ -93,7 +94,15 @@ internal sealed class LoopLeaderService(
 
         // The validation of the options requires a progress timeout with a limit.
         var deadline = run.Leadership.Progress!;
-        return _slots.GetOrAdd(run.Use, _ => new RoundSlots(count, new WaitAllowance(deadline.Timeout, deadline.Clock)));
+        var created = new RoundSlots(count, new WaitAllowance(deadline.Timeout, deadline.Clock), time);
+
+        // Not in a factory of GetOrAdd, which can run for several keys that start at once.
+        if (_slots.TryAdd(run.Use, created))
+        {
+            metrics.LimitedLoopAdded(run.Leadership.Election, run.Partition, run.Service, () => created.LongestWait);
+        }
+
+        return _slots[run.Use];
     }
 
     /// <summary>Waits for a slot, and runs the round in it. Returns null if the term stops before the round has started.</summary>

@@ -9,7 +9,7 @@ public sealed class RoundSlotsTests
     private readonly ManualTime _time = new();
     private readonly RoundSlots _slots;
 
-    public RoundSlotsTests() => _slots = new RoundSlots(2, new WaitAllowance(TimeSpan.FromSeconds(20), _time));
+    public RoundSlotsTests() => _slots = new RoundSlots(2, new WaitAllowance(TimeSpan.FromSeconds(20), _time), _time);
 
     [Fact]
     public async Task Slots_pass_in_order_and_a_newcomer_does_not_overtake()
