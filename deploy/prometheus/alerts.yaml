@@ -126,6 +126,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'A leader service of {{ or $labels.failover_election "an election" }} does not stop on {{ $labels.instance }}.'
+      # No loop's interval exceeds an hour, so a longer wait has cost a round in any loop. A shorter interval needs a lower threshold.
+      - alert: RoundsWait
+        expr: failover_round_longest_wait_seconds > 3600
+        labels: { severity: ticket }
+        annotations:
+          summary: >-
+            A round of {{ $labels.failover_round }} in {{ $labels.failover_election }} has waited {{ $value | humanizeDuration }}
+            for a slot on {{ $labels.instance }}.
       - alert: KeySourceFails
         expr: sum by (cluster, namespace, failover_cluster, failover_election) (failover_key_source_failing) > 0
         for: 1m

@@ -29,7 +29,8 @@ public sealed partial class PrometheusTests
         var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
         builder.Services.AddFailover(options => options.DataDirectory = data.FullName)
-            .AddElection("dispatcher")
+            .AddElection("dispatcher", election => election.ProgressTimeout = TimeSpan.FromHours(1))
+            .AddLeaderLoop<EmptyRound>("dispatcher", TimeSpan.FromHours(1), loop => loop.MaxConcurrency = 1)
             .AddElectionGroup("tenant")
             .UseKeys<NoTenants>("tenant", TimeSpan.FromMinutes(1))
             .AddAuditFile(Path.Combine(data.FullName, "audit.jsonl"));
@@ -44,7 +45,13 @@ public sealed partial class PrometheusTests
             var address = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
             using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
             string[] awaited =
-                ["failover_leadership_held{", "failover_promotions_total{", "failover_key_source_failing{", "failover_audit_sink_failing{"];
+            [
+                "failover_leadership_held{",
+                "failover_promotions_total{",
+                "failover_key_source_failing{",
+                "failover_audit_sink_failing{",
+                "failover_round_longest_wait_seconds{",
+            ];
             do
             {
                 text = await client.GetStringAsync($"{address}/metrics", patience.Token);
@@ -120,8 +127,13 @@ public sealed partial class PrometheusTests
     private static void Count(WebApplication app, string meter, string counter) =>
         app.Services.GetRequiredService<IMeterFactory>().Create(meter).CreateCounter<long>(counter).Add(1);
 
-    [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|sink|alert_result|cause|pause)\b)\w+")]
+    [GeneratedRegex(@"\bfailover_(?!(?:cluster|election|receiver|sink|alert_result|cause|pause|round)\b)\w+")]
     private static partial Regex Metric();
+
+    private sealed class EmptyRound : ILeaderRound
+    {
+        public Task RunAsync(Leadership leadership, CancellationToken lost) => Task.CompletedTask;
+    }
 
     private sealed class NoTenants : IElectionKeySource
     {
