@@ -80,6 +80,23 @@ public sealed class LoopWaitTests
     }
 
     [Fact]
+    public async Task A_report_of_a_key_that_has_released_its_slot_does_not_hide_a_deadlock_from_the_queue()
+    {
+        await using var loop = new LimitedLoop(limit: 1) { IgnoresLost = true };
+        var completed = await loop.StartAsync(0);
+        completed.End.SetResult();
+        await loop.Harness.WaitForDelayAsync(3600);
+        var deadlocked = await loop.StartAsync(1);
+        await loop.QueueAsync(2);
+        await loop.Harness.AssertMissedOnlyAfterAsync(20, Miss("shards.1"));
+
+        completed.Leadership.ReportProgress();
+
+        await loop.Harness.AssertMissedOnlyAfterAsync(20, Miss("shards.2") + Waiting);
+        deadlocked.End.SetResult();
+    }
+
+    [Fact]
     public async Task A_retry_keeps_the_time_since_its_last_report_but_does_not_add_its_wait()
     {
         await using var loop = new LimitedLoop(limit: 1, retryPeriod: 600);

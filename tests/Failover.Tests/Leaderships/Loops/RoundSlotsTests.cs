@@ -27,25 +27,39 @@ public sealed class RoundSlotsTests
         }
     }
 
-    [Fact]
-    public async Task A_stop_that_races_with_a_release_loses_no_slot()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_waiter_keeps_the_slot_if_a_stop_and_a_release_both_arrive_before_it_resumes(bool isStopFirst)
     {
-        for (var attempt = 0; attempt < 1000; attempt++)
-        {
-            await TakeAllAsync();
-            var stop = new TaskCompletionSource();
-            var wait = _slots.TryTakeAsync(stop.Task);
-
-            await Task.WhenAll(Task.Run(stop.SetResult, TestContext.Current.CancellationToken), ReleaseAsync());
-
-            _slots.Release();
-            if (await wait.SoonAsync())
-            {
-                _slots.Release();
-            }
-        }
-
         await TakeAllAsync();
+        var stop = new TaskCompletionSource();
+        Action first = isStopFirst ? stop.SetResult : _slots.Release;
+        Action second = isStopFirst ? _slots.Release : stop.SetResult;
+        var wait = TakeAndInterruptAsync(stop.Task, beforeResuming: second);
+
+        first();
+
+        Assert.True(await wait.SoonAsync());
+        Assert.True(stop.Task.IsCompleted);
+        var next = _slots.TryTakeAsync(_never);
+        Assert.False(next.IsCompleted);
+        _slots.Release();
+        Assert.True(await next.SoonAsync());
+    }
+
+    [Fact]
+    public async Task A_release_after_a_stopped_wait_frees_the_slot()
+    {
+        await TakeAllAsync();
+        var stop = new TaskCompletionSource();
+        var wait = _slots.TryTakeAsync(stop.Task);
+        stop.SetResult();
+        Assert.False(await wait.SoonAsync());
+
+        _slots.Release();
+
+        Assert.True(await _slots.TryTakeAsync(_never).SoonAsync());
         Assert.False(_slots.TryTakeAsync(_never).IsCompleted);
     }
 
@@ -62,7 +76,24 @@ public sealed class RoundSlotsTests
         Assert.Equal(TimeSpan.FromSeconds(3), _time.GetElapsedTime(0, _slots.Allowance.Used));
     }
 
-    private Task ReleaseAsync() => Task.Run(_slots.Release, TestContext.Current.CancellationToken);
+    /// <summary>Waits for a slot, and runs an action after the waiter has been woken, but before it executes its next statement.</summary>
+    /// <remarks>The runtime restores the waiter's execution context at that moment, which calls the handler of an async local.</remarks>
+    private Task<bool> TakeAndInterruptAsync(Task stop, Action beforeResuming)
+    {
+        Action? pending = null;
+        var isWaiter = new AsyncLocal<bool>(change =>
+        {
+            if (change.CurrentValue)
+            {
+                Interlocked.Exchange(ref pending, null)?.Invoke();
+            }
+        });
+        isWaiter.Value = true;
+        var wait = _slots.TryTakeAsync(stop);
+        isWaiter.Value = false;
+        pending = beforeResuming;
+        return wait;
+    }
 
     private async Task TakeAllAsync()
     {
