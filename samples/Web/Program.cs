@@ -20,7 +20,7 @@ if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Set if 
     builder.Services.AddOpenTelemetry()
         .WithLogging(null, logs => logs.IncludeFormattedMessage = true)
         .WithMetrics(metrics => metrics.AddMeter("Failover"))
-        .WithTracing(traces => traces.AddSource("Failover").SetSampler<AllButRenewals>())
+        .WithTracing(traces => traces.AddSource("Failover").AddSource("Failover.Rounds").SetSampler<AllButRenewals>())
         .UseOtlpExporter();
 }
 
