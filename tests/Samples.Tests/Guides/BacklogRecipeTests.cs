@@ -11,11 +11,14 @@ namespace Samples.Tests.Guides;
 /// <summary>The importer of <c>docs/guides/leader-services.md</c>, which works through a backlog in parts. Its clock is fake.</summary>
 public sealed class BacklogRecipeTests
 {
+    private const int BatchSize = 100;
+
     private const string TestFeed =
         """
         sealed class TestFeed(Func<Leadership, CancellationToken, Task<int>> import) : IOrderFeed
         {
-            public Task<int> ImportNextBatchAsync(Leadership leadership, CancellationToken lost) => import(leadership, lost);
+            public async Task<int> ImportNextBatchAsync(int count, Leadership leadership, CancellationToken lost) =>
+                Math.Min(count, await import(leadership, lost));
         }
         """;
 
@@ -26,28 +29,45 @@ public sealed class BacklogRecipeTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Each_round_works_for_one_interval_until_the_backlog_is_empty()
+    public async Task Each_round_works_for_ten_seconds_until_the_backlog_is_empty()
     {
         var importer = Page.Load("OrderImporter");
-        var backlog = 25;
+        var backlog = 2_550;
         var feed = CreateFeed(importer, (_, _) =>
         {
             _time.Advance(TimeSpan.FromSeconds(1));
-            var imported = Math.Min(backlog, 1);
+            var imported = Math.Min(backlog, BatchSize);
             backlog -= imported;
             return Task.FromResult(imported);
         });
         var leadership = new FakeElection("orders").Grant();
         var started = _time.GetTimestamp();
 
-        foreach (var remaining in (int[])[15, 5, 0])
+        foreach (var remaining in (int[])[1_550, 550, 0])
         {
             await ((ILeaderRound)Activator.CreateInstance(importer, feed, _time)!).RunAsync(leadership, Token).SoonAsync();
             Assert.Equal(remaining, backlog);
         }
 
-        // The last round has returned after its first empty batch.
         Assert.Equal(TimeSpan.FromSeconds(26), _time.GetElapsedTime(started));
+    }
+
+    [Fact]
+    public async Task A_round_that_has_caught_up_returns_although_orders_keep_arriving()
+    {
+        var importer = Page.Load("OrderImporter");
+        var calls = 0;
+        var feed = CreateFeed(importer, (_, _) =>
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            calls++;
+            return Task.FromResult(3);
+        });
+        var round = (ILeaderRound)Activator.CreateInstance(importer, feed, _time)!;
+
+        await round.RunAsync(new FakeElection("orders").Grant(), Token).SoonAsync();
+
+        Assert.Equal(1, calls);
     }
 
     [Fact]
@@ -63,7 +83,7 @@ public sealed class BacklogRecipeTests
             await proceed.Task.WaitAsync(lost);
             lost.ThrowIfCancellationRequested();
             _time.Advance(TimeSpan.FromSeconds(1));
-            return large.Contains(tenant) ? 1 : 0;
+            return large.Contains(tenant) ? BatchSize : 0;
         });
         var groups = (await cluster.StartVoterAsync()).Get<IElectionGroups>();
         await groups.SetAsync("tenant", large, Token);
@@ -88,7 +108,7 @@ public sealed class BacklogRecipeTests
         });
         var import = calls.GetMethod("ImportWithTimeoutAsync", BindingFlags.Static | BindingFlags.NonPublic)!;
 
-        var call = (Task)import.Invoke(null, [feed, new FakeElection("orders").Grant(), CancellationToken.None])!;
+        var call = (Task)import.Invoke(null, [feed, BatchSize, new FakeElection("orders").Grant(), CancellationToken.None])!;
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(call.SoonAsync);
     }
