@@ -46,7 +46,8 @@ internal sealed class FailureStreak(TimeSpan limit)
     {
         if (term.IsShort)
         {
-            return !term.IsFailure && IsRepeated && term.Duration >= TimeToLast;
+            // A term that has lasted shows that the work has recovered, even if a crash ends it.
+            return !term.IsServiceFailure && IsRepeated && term.Duration >= TimeToLast;
         }
 
         // A job on a timer fails after about the same time in every term, unlike a service with stray exceptions.

@@ -175,6 +175,30 @@ public sealed class FailureHistoryTests
     }
 
     [Theory]
+    [InlineData(59, true)]
+    [InlineData(60, false)]
+    [InlineData(299, false)]
+    public void A_crash_continues_an_incident_only_if_its_term_had_not_resolved_it(int seconds, bool isOpen)
+    {
+        Fail(12, 12, 12);
+        _builder.RunTerm("b", seconds, VacancyCause.CrashConfirmed).Lead("c");
+
+        Assert.Equal(isOpen, Read() is not null);
+        Assert.Equal(isOpen, ReadSlowJob() is not null);
+    }
+
+    [Fact]
+    public void Three_crashes_after_a_resolved_incident_open_one_without_the_old_error()
+    {
+        Fail(12, 12, 12);
+        _builder.RunTerm("b", 70, VacancyCause.CrashConfirmed).RunTerm("c", 15, VacancyCause.CrashConfirmed);
+        Assert.Null(Read());
+
+        _builder.RunTerm("a", 15, VacancyCause.CrashConfirmed);
+        Assert.Null(Assert.IsType<FailureIncident>(Read()).LastServiceFailure);
+    }
+
+    [Theory]
     [InlineData(0, VacancyCause.ServiceFailed)]
     [InlineData(100, VacancyCause.CrashConfirmed)]
     [InlineData(360, VacancyCause.ServiceFailed)]
