@@ -35,6 +35,9 @@ internal sealed class ClusterClient : IDisposable
         TimeProvider clock)
     {
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
+
+        // Common web application firewalls reject a request without this header.
+        _http.DefaultRequestHeaders.UserAgent.ParseAdd("Failover-CLI");
         _servers = servers;
         _token = token;
         _timeout = timeout;

@@ -33,6 +33,17 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
+    public async Task The_user_agent_names_Failover()
+    {
+        await using var server = new CannedServer(null, Taken);
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
+
+        Assert.Null(await webhook.SendAsync(Alert, Cancelled));
+
+        Assert.Contains("User-Agent: Failover", await server.NextAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task No_span_contains_the_path_or_query_of_the_address()
     {
         var secret = Guid.NewGuid().ToString();

@@ -38,6 +38,9 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
                 ? throw new ConnectedException()
                 : ValueTask.FromResult(context.PlaintextStream),
         });
+
+        // Common web application firewalls reject a request without this header.
+        _client.DefaultRequestHeaders.UserAgent.ParseAdd("Failover");
     }
 
     /// <summary>Omits the URL path, which often contains a secret.</summary>
