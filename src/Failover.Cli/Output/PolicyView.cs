@@ -29,6 +29,23 @@ internal static class PolicyView
         return string.Join(", ", parts);
     }
 
+    /// <summary>States what happens to an undecided request, in the dashboard's words. Returns null if requests never time out.</summary>
+    public static string? DescribeTimeout(PromotionPolicy policy)
+    {
+        if (policy.RequestTimeoutMs is not { } timeout)
+        {
+            return null;
+        }
+
+        var action = policy.OnRequestTimeout switch
+        {
+            RequestTimeoutAction.Promote => "promote its candidate",
+            RequestTimeoutAction.Withdraw => "be withdrawn",
+            _ => "be escalated",
+        };
+        return $"after {DurationText.Format(timeout)} a request will {action}";
+    }
+
     /// <summary>Describes the configured policy if it differs from the effective one; otherwise returns null.</summary>
     public static string? Configured(ElectionStatus election)
     {

@@ -27,6 +27,7 @@ internal static class RequestView
         }
 
         printer.Grid(grid);
+        PrintTimeouts(printer, elections);
         PrintNotices(printer, elections);
         printer.Line();
         if (elections.Any(election => election.Request!.Candidate is null && RejectionAdvice.Of(election) is null))
@@ -62,6 +63,7 @@ internal static class RequestView
         PromotionRequest[] requests = [.. elections.Select(election => election.Request!)];
         PrintEssentials(printer, elections);
         PrintReasons(printer, requests, selection);
+        PrintTimeouts(printer, elections);
         PrintNotices(printer, elections);
     }
 
@@ -78,6 +80,15 @@ internal static class RequestView
             printer.Line(
                 $"… and {CountText.Of(reasons.Length - MaxReasons, "more reason")}. To list them: ",
                 Piece.Command($"{selection.CommandLine("requests")} --all"));
+        }
+    }
+
+    private static void PrintTimeouts(Printer printer, IReadOnlyList<ElectionStatus> elections)
+    {
+        var timeouts = elections.Select(election => PolicyView.DescribeTimeout(election.Policy)).OfType<string>();
+        foreach (var (timeout, count) in timeouts.CountBy(timeout => timeout))
+        {
+            printer.Line($"Timeout for {CountText.Of(count, "request")}: ", Piece.Warning(timeout));
         }
     }
 
@@ -130,7 +141,7 @@ internal static class RequestView
         var request = election.Request!;
         if (request.Candidate is not { } candidate)
         {
-            return Piece.Bad(RejectionAdvice.Of(election) is null ? "none eligible" : "all rejected");
+            return Piece.Bad(RejectionAdvice.Of(election) is null ? "none eligible" : "rejected or timed out");
         }
 
         return ApprovalText.FailedTermOf(request) is null ? candidate.ToString() : Piece.Warning($"{candidate} (failed before)");
@@ -141,7 +152,9 @@ internal static class RequestView
         var name = ElectionNames.Display(request.Election);
         if (request.Candidate is not { } candidate)
         {
-            return $": {name} has {(RejectionAdvice.Of(election) is null ? "no eligible candidate" : "only rejected candidates")}";
+            return RejectionAdvice.Of(election) is null
+                ? $": {name} has no eligible candidate"
+                : $": {name} has only rejected or timed-out candidates";
         }
 
         var term = request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}";
@@ -186,6 +199,11 @@ internal static class RequestView
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {CountByCandidate(request)}");
         printer.Line("approval needed: ", DisplayText.Of(request.Why));
+        if (PolicyView.DescribeTimeout(election.Policy) is { } timeout)
+        {
+            printer.Line("timeout: ", Piece.Warning(timeout));
+        }
+
         if (request.IsEscalated || request.IsTimedOut)
         {
             printer.Line(

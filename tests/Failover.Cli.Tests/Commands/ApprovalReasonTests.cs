@@ -36,6 +36,7 @@ public sealed class ApprovalReasonTests
         var elections = reasons.Select((why, key) => FakeCluster.Vacant() with
         {
             Name = $"tenant~{key}",
+            Policy = new PromotionPolicy(PromotionPolicy.OperatorApprovedName),
             Request = FakeCluster.Request(revision: 1, number: key + 1, "n2") with { Election = $"tenant~{key}", Why = why },
         });
         var status = new FakeCluster().Status with { Elections = [.. elections] };

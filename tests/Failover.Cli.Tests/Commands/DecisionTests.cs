@@ -91,6 +91,37 @@ public sealed class DecisionTests
         Assert.Contains("its process has exited, and a new one at its address is about to join", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("approve dispatcher", RequestTimeoutAction.Promote, "timeout: after 40s a request will promote its candidate")]
+    [InlineData("reject dispatcher --reason slow", RequestTimeoutAction.Withdraw, "timeout: after 40s a request will be withdrawn")]
+    [InlineData("requests dispatcher", RequestTimeoutAction.Escalate, "timeout: after 40s a request will be escalated")]
+    [InlineData("requests", RequestTimeoutAction.Promote, "Timeout for 1 request: after 40s a request will promote its candidate")]
+    [InlineData("approve --all", RequestTimeoutAction.Promote, "Timeout for 1 request: after 40s a request will promote its candidate")]
+    public async Task The_evidence_names_the_timeout_and_its_action(string line, RequestTimeoutAction action, string expected)
+    {
+        var policy = new PromotionPolicy(PromotionPolicy.OperatorApprovedName, RequestTimeoutMs: 40_000, OnRequestTimeout: action);
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() with { Policy = policy } });
+        var tool = new Tool(member) { Answer = "n" };
+
+        await tool.RunAsync(line.Split(' '));
+
+        Assert.Contains(expected, tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("requests dispatcher")]
+    [InlineData("requests")]
+    public async Task The_evidence_names_no_timeout_if_the_policy_has_none(string line)
+    {
+        var election = FakeCluster.Vacant() with { Policy = new PromotionPolicy(PromotionPolicy.OperatorApprovedName) };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.DoesNotContain("timeout", tool.Out.Text, StringComparison.OrdinalIgnoreCase);
+    }
+
     [Fact]
     public async Task Without_an_open_request_the_leader_is_reported()
     {
