@@ -53,7 +53,7 @@ public sealed class FailingWorkTests(Chromium chromium)
 
         var resignation = members["n1"].Election("export").ResignAsync(null, TestContext.Current.CancellationToken);
 
-        await Expect(view.Page.Locator("#notice")).ToContainTextAsync("A leader service is stuck on n1: Export of export (term 1).");
+        await Expect(view.Page.Locator("#notice")).ToContainTextAsync("A leader service is stuck on n1: Export of export in term 1.");
         batch.Ended.SetResult();
         await resignation.SoonAsync();
         await Expect(view.Page.Locator("#notice")).ToBeHiddenAsync();

@@ -47,7 +47,9 @@ internal static class StuckServiceText
     {
         var (member, count) = (ofMember[0].Member, ofMember[0].CountOnMember);
         var subject = count > 1 ? $"{count} leader services are" : "A leader service is";
-        var names = ofMember.Select(stuck => $"{stuck.Service} of {ElectionNames.Display(stuck.Election)} (term {stuck.Term})");
+
+        // A notification would escape the bracket of a key before a parenthesis, because that looks like a Markdown link.
+        var names = ofMember.Select(stuck => $"{stuck.Service} of {ElectionNames.Display(stuck.Election)} in term {stuck.Term}");
         var unlisted = count > ofMember.Count ? $" and {count - ofMember.Count} more" : "";
         var effect = ofMember.Any(stuck => stuck.HoldsLeadership)
             ? $"{member} keeps the leadership until the service stops, so no successor can start."

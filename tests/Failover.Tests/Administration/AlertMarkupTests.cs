@@ -24,6 +24,17 @@ public sealed class AlertMarkupTests
     }
 
     [Fact]
+    public void A_key_without_markup_stays_readable_in_a_stuck_service()
+    {
+        var name = new ElectionKey("tenant", "Acme").Election;
+        var stuck = new StuckService { Member = "w1", Election = name, Service = "Relay", Term = 1, Since = default, IsOverdue = true };
+
+        var alerts = new StuckServiceAlertWatch().Evaluate(_status with { StuckServices = [stuck] }, TimeSpan.Zero);
+
+        Assert.Contains("""Relay of tenant["Acme"] in term 1.""", Assert.Single(alerts).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_reason_of_a_rejected_registration_is_escaped()
     {
         var status = _status with { RejectedRegistrations = [new("w1", "orders", Markup)] };
