@@ -6,10 +6,10 @@ using Failover.Sessions;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>Member n1's <see cref="AlertWatch"/>, with a delay of 30 s, and the elections that it evaluates once a second.</summary>
-internal sealed class AlertScene
+/// <summary>Member n1's <see cref="AlertWatch"/>, and the elections that it evaluates once a second.</summary>
+internal sealed class AlertScene(int delaySeconds = 30)
 {
-    private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(30)) { MaxStopTime = TimeSpan.FromSeconds(300) };
+    private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(delaySeconds)) { MaxStopTime = TimeSpan.FromSeconds(300) };
     private int _second = -1;
 
     public ClusterState State { get; set; } = ClusterState.Initial with { Index = 7 };
@@ -83,6 +83,8 @@ internal sealed class AlertScene
 
     public void SetLastLeader(string member, params string[] names) => Change(
         names, election => election with { History = [new(election.Term, new SessionId(member, 1), VacancyCause.FirstElection, Now)] });
+
+    public void SetPolicy(string name, PromotionPolicy policy) => Change([name], election => election with { Policy = policy });
 
     public void Pause(string name, string reason) =>
         Change([name], election => election with { Pause = new Pause(new OperatorNote("alice", reason, "key"), null) });

@@ -1,4 +1,5 @@
 using Failover.Administration;
+using Failover.Operations;
 
 namespace Failover.Tests.Administration;
 
@@ -16,7 +17,7 @@ public sealed class AlertWatchTests
         var reported = Assert.Single(_scene.Until(30));
         Assert.Equal("shop/orders-after-term-4-1000", reported.Id);
         Assert.Equal(
-            "orders has had no leader for 32 s (crash confirmed). " +
+            "orders has had no leader for at least 30 s (crash confirmed). " +
             "No candidate is connected. Start a replica, or check the log of one that is running. " +
             "For details, run: failover explain orders",
             reported.Text);
@@ -66,6 +67,31 @@ public sealed class AlertWatchTests
         Assert.Empty(_scene.Until(100));
     }
 
+    [Theory]
+    [InlineData(RequestTimeoutAction.Escalate, "yet. No notification follows when a candidate appears: start a replica")]
+    [InlineData(RequestTimeoutAction.Promote, "yet. First start a replica")]
+    [InlineData(RequestTimeoutAction.Withdraw, "yet. First start a replica")]
+    public void A_further_notification_is_ruled_out_only_if_no_timeout_replaces_the_request(RequestTimeoutAction action, string expected)
+    {
+        _scene.SetPolicy("orders", new(PromotionPolicy.OperatorApprovedName, RequestTimeoutMs: 40_000, OnRequestTimeout: action));
+        _scene.OpenRequest("orders");
+        _scene.LoseCandidate("orders");
+
+        Assert.Contains(expected, Assert.Single(_scene.Until(0)).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("orders", true, "orders has had no leader for at least 1 min 15 s (crash confirmed).")]
+    [InlineData("tenant~a", true, "No leader for at least 1 min 15 s in 1 election")]
+    [InlineData("orders", false, "a majority of cluster shop for at least 1 min 15 s.")]
+    public void A_delay_above_a_minute_is_stated_in_minutes_and_seconds(string election, bool hasSession, string expected)
+    {
+        var scene = new AlertScene(delaySeconds: 75) { HasSession = hasSession };
+        scene.Crash(election);
+
+        Assert.Contains(expected, Assert.Single(scene.Until(75)).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_rejected_candidate_is_neither_named_nor_reported_as_absent()
     {
@@ -73,8 +99,8 @@ public sealed class AlertWatchTests
         _scene.KeepRejectedCandidate("orders");
 
         Assert.Equal(
-            "orders has no leader (crash confirmed), and promotion request 1 proposes no candidate. Only rejected candidates remain. " +
-            "To see why, run: failover explain orders",
+            "orders has no leader (crash confirmed), and promotion request 1 proposes no candidate. " +
+            "Only rejected or timed-out candidates remain. To see why, run: failover explain orders",
             Assert.Single(_scene.Until(0)).Text);
     }
 
@@ -91,9 +117,9 @@ public sealed class AlertWatchTests
     }
 
     [Theory]
-    [InlineData(null, "without a majority.")]
-    [InlineData("n2 and n3 are not responding.", "without a majority. n2 and n3 are not responding.")]
-    [InlineData("No member to join: <!here>", @"without a majority. No member to join: \u{3c}!here\u{3e}")]
+    [InlineData(null, "for at least 30 s. Elections have no leader without a majority.")]
+    [InlineData("n2 and n3 are not responding.", "for at least 30 s. n2 and n3 are not responding.")]
+    [InlineData("No member to join: <!here>", @"for at least 30 s. No member to join: \u{3c}!here\u{3e}")]
     public void A_lost_majority_is_reported_with_its_cause_if_that_is_known(string? outage, string ending)
     {
         _scene.HasSession = false;

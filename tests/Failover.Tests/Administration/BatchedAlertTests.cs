@@ -23,7 +23,7 @@ public sealed class BatchedAlertTests
         Assert.Equal((Alert.NobodyLeads, "orders", 3), (alert.Event, alert.Election, alert.Count));
         Assert.Equal("shop/orders.1-after-term-4-1000-nobody-leads", alert.Id);
         Assert.Equal(
-            "orders: 1 of 4 led; n2 1. No leader for at least 30 s in 3 partitions (n3 crashed): orders.1, orders.2, orders.3. " +
+            "orders: 1 of 4 led. No leader for at least 30 s in 3 partitions (n3 crashed): orders.1, orders.2, orders.3. " +
             "No candidate is connected. Start a replica, or check the log of one that is running. " +
             "For details, run: failover explain orders.1",
             alert.Text);
@@ -34,7 +34,7 @@ public sealed class BatchedAlertTests
         _scene.Lead("orders.3");
         var resolution = Assert.Single(_scene.Until(91));
         Assert.Equal(Alert.LeadsAgain, resolution.Event);
-        Assert.Equal("orders: 4 of 4 led; n2 4. Led again: orders.1, orders.2, orders.3.", resolution.Text);
+        Assert.Equal("orders: 4 of 4 led. Led again: orders.1, orders.2, orders.3.", resolution.Text);
         Assert.Equal([alert.Id], resolution.Ends);
     }
 
@@ -170,7 +170,7 @@ public sealed class BatchedAlertTests
     }
 
     [Theory]
-    [InlineData("tenant~a tenant~b", "Only rejected candidates remain. To see why, run: failover explain tenant~a")]
+    [InlineData("tenant~a tenant~b", "Only rejected or timed-out candidates remain. To see why, run: failover explain tenant~a")]
     [InlineData("tenant~b", "in 1 of them (see failover explain tenant~b). To review and decide, run: failover approve tenant~a")]
     public void A_batch_points_to_the_explanation_of_its_rejected_candidates(string rejected, string advice)
     {

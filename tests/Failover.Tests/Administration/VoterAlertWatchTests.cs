@@ -7,7 +7,7 @@ namespace Failover.Tests.Administration;
 
 public sealed class VoterAlertWatchTests
 {
-    private readonly VoterAlertWatch _watch = new(TimeSpan.FromSeconds(30));
+    private VoterAlertWatch _watch = new(TimeSpan.FromSeconds(30));
 
     [Fact]
     public void The_coordinator_reports_a_lasting_outage_once_and_then_its_end()
@@ -17,7 +17,8 @@ public sealed class VoterAlertWatchTests
         var alert = Assert.Single(Evaluate(30));
         Assert.Equal((Alert.VoterDown, "n3"), (alert.Event, alert.Voter));
         Assert.Equal(
-            "Voter n3 of cluster shop has been down for 30 s. No more voters may fail: the next failure stops the cluster.", alert.Text);
+            "Voter n3 of cluster shop has been down for at least 30 s. No more voters may fail: the next failure stops the cluster.",
+            alert.Text);
         Assert.Empty(Evaluate(31));
 
         var resolution = Assert.Single(Evaluate(32, isUp: true));
@@ -62,6 +63,15 @@ public sealed class VoterAlertWatchTests
         var alert = Assert.Single(Evaluate(30));
         Assert.Empty(Evaluate(40, coordinator: null));
         Assert.Equal([alert.Id], Assert.Single(Evaluate(50, coordinator: "n2", isUp: true)).Ends);
+    }
+
+    [Fact]
+    public void A_delay_above_a_minute_is_stated_in_minutes_and_seconds()
+    {
+        _watch = new VoterAlertWatch(TimeSpan.FromSeconds(75));
+
+        Assert.Empty(Evaluate(0));
+        Assert.Contains("down for at least 1 min 15 s.", Assert.Single(Evaluate(75)).Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed partial class AlertTests
         }
         while (alert.Event != "nobody-leads" || alert.Id.Contains("-after-term-0-", StringComparison.Ordinal));
 
-        Assert.Equal("dispatcher has had no leader for 1 s (resigned). To see why, run: failover explain dispatcher", alert.Text);
+        Assert.Equal("dispatcher has had no leader for at least 1 s (resigned). To see why, run: failover explain dispatcher", alert.Text);
     }
 
     [Fact]

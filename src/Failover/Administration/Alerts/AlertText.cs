@@ -18,6 +18,11 @@ internal static partial class AlertText
     public static string NameOf(string election) => WithoutMarkup(ElectionNames.Display(election));
 
     /// <summary>
+    /// States how long a problem has lasted. The delay is only a lower bound, because it starts when this member notices the problem.
+    /// </summary>
+    public static string AtLeast(TimeSpan delay) => $"at least {DisplayText.Duration(delay.TotalMilliseconds)}";
+
+    /// <summary>
     /// Quotes an error. An alert leaves the cluster, so this masks more than the failed member did. A member of an earlier release
     /// also sends its line breaks and credentials.
     /// </summary>

@@ -72,13 +72,9 @@ internal sealed class AlertWatch(TimeSpan delay)
         }
 
         _loss = _loss with { IsSent = true };
+        var detail = status.Outage is { } outage ? AlertText.QuoteError(outage) : "Elections have no leader without a majority.";
         var text = $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} "
-            + $"for {ConfigurationProblems.Show(delay)}. Elections have no leader without a majority.";
-        if (status.Outage is { } outage)
-        {
-            text += $" {AlertText.QuoteError(outage)}";
-        }
-
+            + $"for {AlertText.AtLeast(delay)}. {detail}";
         return [new Alert(_loss.Id, Alert.NoMajority, status.ClusterId, null, status.Member, text)];
     }
 

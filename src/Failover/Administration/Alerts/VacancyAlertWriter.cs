@@ -1,4 +1,3 @@
-using Failover.Configuration;
 using Failover.Elections;
 using Failover.Membership;
 using Failover.Operations;
@@ -69,10 +68,7 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
             : VacancyText.WhileVacant(election.Cause);
         if (election.Request is not { } request)
         {
-            var duration = VacancyTime.TotalMs(election.Cause, delay.TotalMilliseconds, election.DetectionMs) is { } total
-                ? ConfigurationProblems.Show(TimeSpan.FromMilliseconds(total))
-                : $"at least {ConfigurationProblems.Show(delay)}";
-            return $"{election.Name} has had no leader for {duration} ({cause}).";
+            return $"{election.Name} has had no leader for {AlertText.AtLeast(delay)} ({cause}).";
         }
 
         if (HasOnlyRejected(election))
@@ -93,14 +89,14 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
     }
 
     private string DescribeSet(string name) =>
-        _sets.Value.TryGetValue(name, out var set) ? $"{name}: {set.Describe()}." : $"{name} has no elections any longer.";
+        _sets.Value.TryGetValue(name, out var set) ? $"{name}: {set.Led} of {set.Count} led." : $"{name} has no elections any longer.";
 
     private string DescribeBatch(string alertEvent, ElectionStatus[] elections)
     {
         var count = CountText.Of(elections.Length, elections[0].Group is null ? "partition" : "election");
         var problem = alertEvent switch
         {
-            Alert.NobodyLeads => $"No leader for at least {ConfigurationProblems.Show(delay)} in {count}",
+            Alert.NobodyLeads => $"No leader for {AlertText.AtLeast(delay)} in {count}",
             _ when elections.All(LacksCandidate) => $"No candidate is eligible, so promotion cannot be approved yet for {count}",
             _ when !elections.Any(CanBeApproved) => $"No candidate is proposed for {count}",
             Alert.RequestEscalated => $"Promotion is still undecided for {count}",
@@ -136,8 +132,8 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
         }
 
         return rejected.Length == elections.Length
-            ? " Only rejected candidates remain."
-            : $" Only rejected candidates remain in {rejected.Length} of them (see failover explain {rejected[0].Name}).";
+            ? " Only rejected or timed-out candidates remain."
+            : $" Only rejected or timed-out candidates remain in {rejected.Length} of them (see failover explain {rejected[0].Name}).";
     }
 
     /// <summary>A request is reported once, so its notification must also name the step that follows when it has a candidate.</summary>
@@ -155,8 +151,13 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
 
         // Double quotes would break a script that puts the text into JSON, and a group's pattern already has single ones.
         var step = approve.Contains('\'', StringComparison.Ordinal) ? $"approve ({approve})" : $"run '{approve}'";
-        return $"{share} No notification follows when a candidate appears: {first}, then {step}.";
+        var opening = blocked.Any(CanBeReplaced) ? "First" : "No notification follows when a candidate appears:";
+        return $"{share} {opening} {first}, then {step}.";
     }
+
+    /// <summary>Whether the timeout can lead to a new request, which has its own notification.</summary>
+    private static bool CanBeReplaced(ElectionStatus election) =>
+        election.Policy is { RequestTimeoutMs: not null, OnRequestTimeout: not RequestTimeoutAction.Escalate };
 
     /// <summary>
     /// Names what must be dealt with before any promotion, or returns null. It refers to the error of a failed service without quoting it,

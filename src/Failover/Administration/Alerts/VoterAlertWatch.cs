@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Failover.Configuration;
 using Failover.Elections;
 using Failover.Operations;
 using Failover.Shared;
@@ -64,7 +63,7 @@ internal sealed class VoterAlertWatch(TimeSpan delay)
 
     private Alert CreateAlert(ClusterStatus status, VoterHealth voters, string voter, string id)
     {
-        var text = $"Voter {voter} of cluster {status.ClusterId} has been down for {ConfigurationProblems.Show(delay)}. "
+        var text = $"Voter {voter} of cluster {status.ClusterId} has been down for {AlertText.AtLeast(delay)}. "
             + VoterText.Risk(voters);
         return new Alert(id, Alert.VoterDown, status.ClusterId, null, status.Member, text) { Voter = voter };
     }
