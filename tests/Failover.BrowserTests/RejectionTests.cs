@@ -69,7 +69,7 @@ public sealed class RejectionTests(Chromium chromium) : IAsyncLifetime
         await using var view = await OpenAsync();
         var page = new OperatorPage(view);
 
-        await Expect(page.Request).ToContainTextAsync("Only rejected candidates remain.");
+        await Expect(page.Request).ToContainTextAsync("Only rejected or timed-out candidates remain.");
         await Expect(page.Request).ToContainTextAsync($"{rejected}: rejected by alice: <b>slow</b>");
         await Expect(page.Request.Locator(".advice")).ToHaveTextAsync("To choose a rejected candidate, click Approve and select it.");
         await Expect(page.Row(Name).Locator(".state-badge")).ToHaveTextAsync("All rejected");

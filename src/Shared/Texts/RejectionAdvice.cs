@@ -35,7 +35,7 @@ internal sealed record RejectionAdvice(IReadOnlyList<PassedOver> Candidates, Pro
     /// <summary>Names the candidates and their reasons, as a clause.</summary>
     public string Problem => Request is null
         ? $"every candidate was rejected, or its request timed out ({DescribeCandidates()})"
-        : $"only rejected candidates remain ({DescribeCandidates()}), so request {Request.Number} proposes none";
+        : $"only rejected or timed-out candidates remain ({DescribeCandidates()}), so request {Request.Number} proposes none";
 
     /// <summary>The first way to end the vacancy, as a clause.</summary>
     public string Remedy => this switch

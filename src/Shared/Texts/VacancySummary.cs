@@ -138,7 +138,7 @@ internal sealed record VacancySummary(string? Member, string Text, VacancyObstac
             VacancyObstacle.Approval => $"{awaits} approval{ApprovalText.ProgressSuffix([.. elections.Select(one => one.Request!)])}",
             VacancyObstacle.Pause => $"{@is} paused",
             VacancyObstacle.FailingService => $"{awaits} a fix and then approval",
-            VacancyObstacle.Rejection => $"{has} only rejected candidates",
+            VacancyObstacle.Rejection => $"{has} only rejected or timed-out candidates",
             VacancyObstacle.NoCandidate => $"{has} no eligible candidate",
             VacancyObstacle.CustomPolicy => $"{awaits} a custom policy",
             _ => $"{@is} choosing a leader",

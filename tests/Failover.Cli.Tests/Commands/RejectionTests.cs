@@ -96,9 +96,28 @@ public sealed class RejectionTests
     }
 
     [Theory]
+    [InlineData("requests", "rejected or timed out")]
+    [InlineData("requests dispatcher", "dispatcher has only rejected or timed-out candidates")]
+    public async Task A_candidate_whose_request_timed_out_is_not_simply_called_rejected(string line, string expected)
+    {
+        var election = Rejected with
+        {
+            Request = FakeCluster.Request(2, 7, candidate: null),
+            PassedOver = [new PassedOver(new SessionId("n2", 3), "nobody decided in time")],
+        };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(expected, tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("nothing", true)]
     [InlineData("a led election has an override", false)]
     [InlineData("another vacancy has a request", false)]
+    [InlineData("a vacancy has another cause", false)]
     [InlineData("one has another candidate", false)]
     public async Task A_whole_group_is_advised_only_if_that_affects_no_other_election(string difference, bool isAdvised)
     {
@@ -107,6 +126,7 @@ public sealed class RejectionTests
         {
             "a led election has an override" => led with { IsPolicySetByOperator = true },
             "another vacancy has a request" => Rejected with { Request = FakeCluster.Request(2, 7, "n2"), PassedOver = [] },
+            "a vacancy has another cause" => Rejected with { Cause = VacancyCause.LeaseExpired },
             "one has another candidate" => Rejected with
             {
                 Candidates = [FakeCluster.Candidate("n3", null)],

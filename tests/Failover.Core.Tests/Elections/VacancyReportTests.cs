@@ -76,7 +76,9 @@ public sealed class VacancyReportTests
             .Apply(new Command.ReviseRequest("e", 2, 1, null, "rejected", EvidenceOf("b")));
 
         AssertReport(
-            log, "only rejected candidates remain (b: rejected by bob: checked the store), so request 2 proposes none", "explain e");
+            log,
+            "only rejected or timed-out candidates remain (b: rejected by bob: checked the store), so request 2 proposes none",
+            "explain e");
     }
 
     [Fact]

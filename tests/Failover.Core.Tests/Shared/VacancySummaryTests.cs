@@ -125,7 +125,8 @@ public sealed class VacancySummaryTests
         var line = Assert.Single(VacancySummary.Of(Status(Vacancy("web1"), abandoned, rejected, Paused, Paused)));
 
         Assert.Equal(
-            "web1 crashed; 2 elections are paused, 1 has only rejected candidates, 1 has no eligible candidate, 1 is choosing a leader",
+            "web1 crashed; 2 elections are paused, 1 has only rejected or timed-out candidates, 1 has no eligible candidate, " +
+            "1 is choosing a leader",
             line.Text);
         Assert.Equal("resume", line.Command);
         Assert.Equal([Paused, Paused], line.Elections);

@@ -68,7 +68,7 @@ function question(election, offered) {
     return 'Resume the election before you approve.';
   }
   if (!candidate) {
-    return rejectedCandidates(election).length > 0 ? 'Only rejected candidates remain.' : 'No candidate is eligible.';
+    return rejectedCandidates(election).length > 0 ? 'Only rejected or timed-out candidates remain.' : 'No candidate is eligible.';
   }
   return ['Promote ', bdi(offered), offered === candidate.member ? null : [' instead of the proposed ', bdi(candidate.member)], '?'];
 }
