@@ -8,6 +8,10 @@ namespace Failover;
 /// started, it does not wait, and the change is sent later. A host that is stopping leaves nothing, so its elections remain.
 /// The member remembers its joins and leaves when it loses its session, and repeats its joins if the cluster is reinitialized.
 /// A new process must join again.
+/// <para>
+/// If you stop the host with <c>IHost.StopAsync</c> instead of a signal, a <c>BackgroundService</c> should catch the
+/// <see cref="OperationCanceledException"/> of a join. The host otherwise reports a failure, which <c>StopAsync</c> throws on .NET 11.
+/// </para>
 /// </remarks>
 public interface IElectionGroups
 {

@@ -10,8 +10,11 @@ namespace Failover.Testing;
 /// </summary>
 public sealed class TestMember
 {
+    private readonly CancellationToken _applicationStopping;
+
     internal TestMember(string name, IHost host, LastError lastError)
     {
+        _applicationStopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         Name = name;
         Host = host;
         LastError = lastError;
@@ -73,8 +76,19 @@ public sealed class TestMember
     internal async Task StopAsync()
     {
         IsGone = true;
-        await Host.StopAsync().ConfigureAwait(false);
-        Host.Dispose();
+        try
+        {
+            await Host.StopAsync().ConfigureAwait(false);
+        }
+        catch (Exception error) when (IsCancellationByShutdown(error))
+        {
+            // IElectionGroups has cancelled a BackgroundService during the handover. A signal fires ApplicationStopping before that, but
+            // StopAsync fires it afterwards. The host therefore takes the cancellation for a failure, and .NET 11 rethrows it.
+        }
+        finally
+        {
+            Host.Dispose();
+        }
     }
 
     /// <summary>Simulates a kill: no leadership is released, and the session is not closed.</summary>
@@ -84,4 +98,11 @@ public sealed class TestMember
         await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(onStopped).ConfigureAwait(false);
         Host.Dispose();
     }
+
+    private bool IsCancellationByShutdown(Exception error) => error switch
+    {
+        OperationCanceledException cancellation => cancellation.CancellationToken == _applicationStopping,
+        AggregateException several => several.InnerExceptions.All(IsCancellationByShutdown),
+        _ => false,
+    };
 }

@@ -223,7 +223,8 @@ internal sealed class ElectionGroups(
     {
         if (IsStopping)
         {
-            throw new OperationCanceledException("The host is stopping, so this member joins no more elections.");
+            throw new OperationCanceledException(
+                "The host is stopping, so this member joins no more elections.", lifetime?.ApplicationStopping ?? CancellationToken.None);
         }
 
         if (additional > 0 && _joinedCount + additional > MemberLimits.Elections)
