@@ -50,6 +50,7 @@ internal static class ReleasedBuilds
     /// <summary>Runs a build in the release's checkout, unless the stamp file shows that it has succeeded with the same inputs.</summary>
     private static async Task BuildOnceAsync(string commit, string stampName, string inputs, Func<string, Task> buildAsync)
     {
+        Requires.Sdk("the build of an earlier release");
         var checkout = CheckoutOf(commit);
         var stamp = Path.Combine(checkout, stampName);
         await Gate.WaitAsync();
