@@ -1,13 +1,16 @@
+using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Keeps the application's fallback and default policies away from endpoints that have not asked for them. Those policies may be meant for
-/// other users, or name an authentication scheme that would replace the user whom <see cref="RequestAuthorizer"/> checks.
+/// Limits the effect of the application's fallback and default policies. They may be meant for other users, or name an authentication
+/// scheme that would replace the user whom <see cref="RequestAuthorizer"/> checks.
 /// </summary>
 /// <remarks>
 /// The authorization middleware uses neither policy for an endpoint that has a policy in its metadata. Such a policy is added only if it is
@@ -18,16 +21,47 @@ internal static class ImplicitPolicies
 {
     private static readonly AuthorizationPolicy AllowAll = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
 
-    /// <summary>Call it after the application's conventions have been applied.</summary>
+    /// <summary>Hides both policies from an endpoint that does not request them. Call it after the application's conventions.</summary>
     public static void Suppress(EndpointBuilder endpoint)
     {
-        if (HasUnwantedPolicy(endpoint))
+        if (NeedsExplicitPolicy(endpoint))
         {
             endpoint.Metadata.Add(AllowAll);
         }
     }
 
-    private static bool HasUnwantedPolicy(EndpointBuilder endpoint)
+    /// <summary>
+    /// Authenticates the request again if the default policy's schemes have replaced the user. <c>RequireAuthorization()</c> must only
+    /// restrict access, but a user of those schemes, such as a customer, could have a role that satisfies the policy for operators.
+    /// </summary>
+    public static async Task RestoreUserAsync(HttpContext context)
+    {
+        if (context.GetEndpoint()?.Metadata is not { } metadata || metadata.GetOrderedMetadata<IAuthorizeData>() is not [_, ..] data)
+        {
+            return;
+        }
+
+        var provider = context.RequestServices.GetRequiredService<IAuthorizationPolicyProvider>();
+        var policies = metadata.GetOrderedMetadata<AuthorizationPolicy>();
+        var applied = (await AuthorizationPolicy.CombineAsync(provider, data, policies))!;
+        var withoutDefault = (await AuthorizationPolicy.CombineAsync(provider, data, [.. policies, AllowAll]))!;
+        if (applied.AuthenticationSchemes.All(withoutDefault.AuthenticationSchemes.Contains))
+        {
+            return;
+        }
+
+        if (withoutDefault.AuthenticationSchemes.Count > 0)
+        {
+            await context.RequestServices.GetRequiredService<IPolicyEvaluator>().AuthenticateAsync(withoutDefault, context);
+            return;
+        }
+
+        var scheme = await context.RequestServices.GetRequiredService<IAuthenticationSchemeProvider>().GetDefaultAuthenticateSchemeAsync();
+        var result = scheme is null ? null : await context.AuthenticateAsync(scheme.Name);
+        context.User = result?.Principal ?? new ClaimsPrincipal(new ClaimsIdentity());
+    }
+
+    private static bool NeedsExplicitPolicy(EndpointBuilder endpoint)
     {
         if (endpoint.Metadata.OfType<IAuthorizeData>().Any())
         {
@@ -35,19 +69,34 @@ internal static class ImplicitPolicies
             return endpoint.Metadata.OfType<IAllowAnonymous>().Any();
         }
 
-        return MayHaveFallbackPolicy(endpoint.ApplicationServices);
+        try
+        {
+            // Endpoints are built synchronously. Only the disposal of a service can suspend this task.
+            return CustomizesMiddlewareAsync(endpoint.ApplicationServices).GetAwaiter().GetResult();
+        }
+        catch (Exception)
+        {
+            // Only a custom service can fail here, for example because it needs a request. An exception would break all routing.
+            return true;
+        }
     }
 
-    private static bool MayHaveFallbackPolicy(IServiceProvider root)
+    private static async Task<bool> CustomizesMiddlewareAsync(IServiceProvider root)
     {
-        using var scope = root.CreateScope();
+        await using var scope = root.CreateAsyncScope();
         if (scope.ServiceProvider.GetService<IAuthorizationPolicyProvider>() is not { } provider)
         {
             return false;
         }
 
         // A custom provider can return another fallback policy for each request.
-        return provider.GetType() != typeof(DefaultAuthorizationPolicyProvider)
-            || root.GetRequiredService<IOptions<AuthorizationOptions>>().Value.FallbackPolicy is not null;
+        if (provider.GetType() != typeof(DefaultAuthorizationPolicyProvider) || await provider.GetFallbackPolicyAsync() is not null)
+        {
+            return true;
+        }
+
+        // A custom result handler may block or audit requests, and the middleware calls it only for an endpoint with a policy.
+        return scope.ServiceProvider.GetService<IAuthorizationMiddlewareResultHandler>() is { } handler
+            && handler.GetType() != typeof(AuthorizationMiddlewareResultHandler);
     }
 }

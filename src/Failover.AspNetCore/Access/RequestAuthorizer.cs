@@ -22,6 +22,7 @@ internal sealed class RequestAuthorizer(FailoverHttpOptions options, Func<HttpCo
     /// <exception cref="ProblemException">Access is denied, and no authentication scheme can handle the denial.</exception>
     public async Task<Caller?> AuthorizeAsync(HttpContext context, AccessLevel level)
     {
+        await ImplicitPolicies.RestoreUserAsync(context);
         if (level == AccessLevel.Open)
         {
             return Caller.Of(context, options.ActorClaim);

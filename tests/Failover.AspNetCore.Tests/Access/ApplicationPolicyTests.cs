@@ -4,7 +4,9 @@ using System.Text.Encodings.Web;
 using Failover.AspNetCore.Tests.Support;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -20,6 +22,7 @@ public sealed class ApplicationPolicyTests
     private static readonly AuthorizationPolicy CustomersOnly =
         new AuthorizationPolicyBuilder(CustomerScheme.Name).RequireRole("customers").Build();
 
+    private static readonly Responses Unavailable = new(ServiceUnavailable, ServiceUnavailable, ServiceUnavailable);
     private static readonly Responses Unrestricted = new(Anonymous: OK, Customer: OK, Operator: OK);
     private static readonly Responses SignedInOnly = new(Anonymous: Unauthorized, Customer: OK, Operator: OK);
     private static readonly Responses OperatorsOnly = new(Anonymous: Unauthorized, Customer: Forbidden, Operator: OK);
@@ -64,6 +67,47 @@ public sealed class ApplicationPolicyTests
     }
 
     [Fact]
+    public async Task The_fallback_policy_of_a_provider_with_separate_options_does_not_apply()
+    {
+        var provider = new DefaultAuthorizationPolicyProvider(Options.Create(new AuthorizationOptions { FallbackPolicy = CustomersOnly }));
+        await using var host = await OperatorHost.StartAsync(services: services =>
+            AddCustomerScheme(services).AddSingleton<IAuthorizationPolicyProvider>(provider));
+
+        Assert.Equal(Unrestricted, await GetLeaderAsync(host, "/failover"));
+    }
+
+    [Fact]
+    public async Task A_custom_provider_may_require_asynchronous_disposal()
+    {
+        await using var host = await OperatorHost.StartAsync(services: services =>
+            services.AddTransient<IAuthorizationPolicyProvider, AsyncDisposableProvider>());
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Fact]
+    public async Task A_custom_result_handler_that_needs_a_request_can_block_the_endpoints()
+    {
+        await using var host = await OperatorHost.StartAsync(services: services =>
+            services.AddHttpContextAccessor().AddScoped<IAuthorizationMiddlewareResultHandler>(provider =>
+                provider.GetRequiredService<IHttpContextAccessor>().HttpContext is null
+                    ? throw new InvalidOperationException("There is no request.")
+                    : new MaintenanceHandler()));
+
+        Assert.Equal(Unavailable, await GetStatusAsync(host, "/failover"));
+    }
+
+    [Fact]
+    public async Task A_custom_result_handler_can_block_the_endpoints()
+    {
+        await using var host = await OperatorHost.StartAsync(services: services =>
+            services.AddSingleton<IAuthorizationMiddlewareResultHandler, MaintenanceHandler>());
+
+        Assert.Equal(Unavailable, await GetLeaderAsync(host, "/failover"));
+        Assert.Equal(Unavailable, await GetStatusAsync(host, "/failover"));
+    }
+
+    [Fact]
     public async Task RequireAuthorization_without_a_policy_applies_the_default_policy()
     {
         await using var host = await OperatorHost.StartAsync(routes: app =>
@@ -87,6 +131,22 @@ public sealed class ApplicationPolicyTests
 
         Assert.Equal(SignedInOnly, await GetLeaderAsync(host, "/admin/failover"));
         Assert.Equal(OperatorsOnly, await GetStatusAsync(host, "/admin/failover"));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(TestScheme.Name)]
+    public async Task A_user_of_the_default_policy_does_not_become_an_operator(string? requiredScheme)
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapGroup("/admin").RequireAuthorization(new AuthorizeAttribute { AuthenticationSchemes = requiredScheme })
+                .MapFailover(),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder()
+                .SetDefaultPolicy(new AuthorizationPolicyBuilder(CustomerScheme.Name).RequireRole("guests").Build())
+                .AddPolicy(FailoverPolicies.View, policy => policy.RequireRole("operators", "guests")));
+
+        Assert.Equal(OperatorsOnly, await GetStatusAsync(host, "/admin/failover"));
+        Assert.Equal(OperatorsOnly, await SendAsync(user => host.PostAsync("/admin/failover/elections/orders/resume", "{}", user)));
     }
 
     [Fact]
@@ -156,9 +216,25 @@ public sealed class ApplicationPolicyTests
 
         protected override Task<AuthenticateResult> HandleAuthenticateAsync()
         {
-            var guest = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, "guest")], Name));
+            var guest = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.Name, "guest"), new(ClaimTypes.Role, "guests")], Name));
             return Task.FromResult(AuthenticateResult.Success(new AuthenticationTicket(guest, Name)));
         }
+    }
+
+    private sealed class MaintenanceHandler : IAuthorizationMiddlewareResultHandler
+    {
+        public Task HandleAsync(
+            RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult authorizeResult)
+        {
+            context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+            return Task.CompletedTask;
+        }
+    }
+
+    private sealed class AsyncDisposableProvider(IOptions<AuthorizationOptions> options)
+        : DefaultAuthorizationPolicyProvider(options), IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync() => await Task.Yield();
     }
 
     private sealed class CustomerFallbackProvider(IOptions<AuthorizationOptions> options) : IAuthorizationPolicyProvider
