@@ -21,8 +21,12 @@ internal sealed record ServerResponse(ServerAddress Server, HttpStatusCode Statu
     public bool HadNoEffect => Status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests;
 
     public static ServerResponse Of(ServerAddress server, HttpResponseMessage response, byte[] body) =>
-        new(server, response.StatusCode, response.Headers.Location, body)
+        new(server, response.StatusCode, RedirectOf(response), body)
         {
             HadToken = response.RequestMessage?.Headers.Authorization is not null,
         };
+
+    // Cookie authentication also names its sign-in page in a 401 or 403 response.
+    private static Uri? RedirectOf(HttpResponseMessage response) =>
+        (int)response.StatusCode is >= 300 and < 400 ? response.Headers.Location : null;
 }

@@ -215,6 +215,24 @@ public sealed class ServerChoiceTests
         Assert.Contains("FAILOVER_TOKEN", tool.Error.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_challenge_that_names_a_sign_in_page_is_no_redirect()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("GET elections/dispatcher", context =>
+        {
+            context.Response.StatusCode = 401;
+            context.Response.Headers.Location = "/sign-in";
+            return Task.CompletedTask;
+        });
+        var tool = new Tool(member).With("FAILOVER_TOKEN", "secret");
+
+        Assert.NotEqual(0, await tool.RunAsync("elections", "dispatcher"));
+
+        Assert.Contains("Check the token", tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("redirects", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     /// <summary>A reserved port that refuses connections.</summary>
     private static ReservedPort Refusing(out string url)
     {
