@@ -72,7 +72,7 @@ public sealed class RejectionTests(Chromium chromium) : IAsyncLifetime
         await Expect(page.Request).ToContainTextAsync("Only rejected or timed-out candidates remain.");
         await Expect(page.Request).ToContainTextAsync($"{rejected}: rejected by alice: <b>slow</b>");
         await Expect(page.Request.Locator(".advice")).ToHaveTextAsync("To choose a rejected candidate, click Approve and select it.");
-        await Expect(page.Row(Name).Locator(".state-badge")).ToHaveTextAsync("Rejected or timed out");
+        await Expect(page.Row(Name).Locator(".state-badge")).ToHaveTextAsync("None proposed");
         await page.OpenDialogAsync("approve");
         await page.SubmitAsync("Approve", $"{rejected} leads in term 2");
         view.AssertClean();

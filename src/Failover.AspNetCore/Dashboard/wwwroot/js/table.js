@@ -21,7 +21,7 @@ const CONDITIONS = {
   Led: ['good', 'Led'],
 };
 const NO_CANDIDATE = ['bad', 'No candidate'];
-const ALL_REJECTED = ['bad', 'Rejected or timed out'];
+const ALL_REJECTED = ['bad', 'None proposed'];
 
 const isSelectable = row => Boolean(row) && mayOperate(row.name);
 
