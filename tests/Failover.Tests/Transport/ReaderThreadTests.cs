@@ -95,7 +95,9 @@ public sealed class ReaderThreadTests : IAsyncLifetime
 
         raft.Outbound.Abort();
         _connections[0].Abort();
-        await Eventually.TrueAsync(() => _server.Readers.Count < ReaderThreads.MaxShared);
+
+        // If the session has not begun its next read yet, that read takes the free thread at once, and the count is back at the limit.
+        await Eventually.TrueAsync(() => _server.Readers.Count < ReaderThreads.MaxShared || !session.Accepted.LacksReaderThread);
         await IsReadOnThreadPoolAsync(session.Outbound, session.Accepted);
         await Eventually.TrueAsync(() => !session.Accepted.LacksReaderThread);
     }
