@@ -12,6 +12,12 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     /// <summary>Six processes start at once, on a machine that may be busy.</summary>
     private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(150);
 
+    /// <summary>On GitHub, Spectre.Console colors its output even in a pipe. Setting the variable makes every run cover that.</summary>
+    private static readonly ProcessSurroundings GitHubActions = new()
+    {
+        Environment = new Dictionary<string, string> { ["GITHUB_ACTIONS"] = "true" },
+    };
+
     private readonly ConcurrentQueue<string> _output = new();
     private readonly TaskCompletionSource<string> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -23,7 +29,12 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     /// <summary>Starts the program on the first call, and returns the URL of its page once the lesson can begin.</summary>
     public async Task<string> AddressAsync()
     {
-        _process ??= MemberProcess.Start("comparison", Path.Combine(AppContext.BaseDirectory, "Comparison.dll"), ["--port", "0", "--phones", "0", "--end-with-input"], Read);
+        _process ??= MemberProcess.Start(
+            "comparison",
+            Path.Combine(AppContext.BaseDirectory, "Comparison.dll"),
+            ["--port", "0", "--phones", "0", "--end-with-input"],
+            Read,
+            GitHubActions);
         await Task.WhenAny(_address.Task, _process.Exited).WaitAsync(HangTimeout, TimeProvider.System, TestContext.Current.CancellationToken);
         return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison exited: {Output}");
     }
@@ -81,14 +92,18 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
         await _process.DisposeAsync();
     }
 
-    private void Read(string line)
+    private void Read(string coloredLine)
     {
+        var line = ColorCode().Replace(coloredLine, "");
         _output.Enqueue(line);
         if (line.StartsWith("Ready.", StringComparison.Ordinal))
         {
             _address.TrySetResult(Address().Match(Output).Value);
         }
     }
+
+    [GeneratedRegex(@"\e\[[0-9;]*m")]
+    private static partial Regex ColorCode();
 
     [GeneratedRegex(@"http://127\.0\.0\.1:\d+")]
     private static partial Regex Address();
