@@ -21,6 +21,10 @@ internal static class ImplicitPolicies
 {
     private static readonly AuthorizationPolicy AllowAll = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
 
+    /// <summary>Whether this thread is resolving the application's authorization services for an endpoint.</summary>
+    [ThreadStatic]
+    private static bool IsResolvingServices;
+
     /// <summary>Hides both policies from an endpoint that does not request them. Call it after the application's conventions.</summary>
     public static void Suppress(EndpointBuilder endpoint)
     {
@@ -57,6 +61,12 @@ internal static class ImplicitPolicies
         }
 
         var scheme = await context.RequestServices.GetRequiredService<IAuthenticationSchemeProvider>().GetDefaultAuthenticateSchemeAsync();
+        if (applied.AuthenticationSchemes.All(name => name == scheme?.Name))
+        {
+            // The user is already that of the default scheme, and later middleware may have changed it, for example to revoke a role.
+            return;
+        }
+
         var result = scheme is null ? null : await context.AuthenticateAsync(scheme.Name);
         context.User = result?.Principal ?? new ClaimsPrincipal(new ClaimsIdentity());
     }
@@ -69,6 +79,13 @@ internal static class ImplicitPolicies
             return endpoint.Metadata.OfType<IAllowAnonymous>().Any();
         }
 
+        if (IsResolvingServices)
+        {
+            // A service reads the endpoints while it is constructed, which builds them again. Resolving it again would never end.
+            return true;
+        }
+
+        IsResolvingServices = true;
         try
         {
             // Endpoints are built synchronously. Only the disposal of a service can suspend this task.
@@ -78,6 +95,10 @@ internal static class ImplicitPolicies
         {
             // Only a custom service can fail here, for example because it needs a request. An exception would break all routing.
             return true;
+        }
+        finally
+        {
+            IsResolvingServices = false;
         }
     }
 

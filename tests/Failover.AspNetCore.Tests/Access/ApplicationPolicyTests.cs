@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -67,6 +68,15 @@ public sealed class ApplicationPolicyTests
     }
 
     [Fact]
+    public async Task A_fallback_policy_that_a_custom_provider_returns_only_during_a_request_does_not_apply()
+    {
+        await using var host = await OperatorHost.StartAsync(services: services =>
+            AddCustomerScheme(services).AddHttpContextAccessor().AddSingleton<IAuthorizationPolicyProvider, PerRequestFallbackProvider>());
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Fact]
     public async Task The_fallback_policy_of_a_provider_with_separate_options_does_not_apply()
     {
         var provider = new DefaultAuthorizationPolicyProvider(Options.Create(new AuthorizationOptions { FallbackPolicy = CustomersOnly }));
@@ -105,6 +115,49 @@ public sealed class ApplicationPolicyTests
 
         Assert.Equal(Unavailable, await GetLeaderAsync(host, "/failover"));
         Assert.Equal(Unavailable, await GetStatusAsync(host, "/failover"));
+    }
+
+    [Theory]
+    [InlineData(ServiceLifetime.Singleton)]
+    [InlineData(ServiceLifetime.Scoped)]
+    public async Task A_result_handler_may_read_the_endpoints_while_it_is_constructed(ServiceLifetime lifetime)
+    {
+        await using var host = await StartWithTimeoutAsync(services => services.Add(new ServiceDescriptor(
+            typeof(IAuthorizationMiddlewareResultHandler),
+            provider =>
+            {
+                _ = provider.GetRequiredService<EndpointDataSource>().Endpoints;
+                return new MaintenanceHandler();
+            },
+            lifetime)));
+
+        Assert.Equal(Unavailable, await GetStatusAsync(host, "/failover"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_authorization_options_may_read_the_endpoints_while_they_are_configured(bool hasFallbackPolicy)
+    {
+        await using var host = await StartWithTimeoutAsync(services =>
+            AddCustomerScheme(services).AddOptions<AuthorizationOptions>().Configure<EndpointDataSource>((options, source) =>
+            {
+                _ = source.Endpoints;
+                options.FallbackPolicy = hasFallbackPolicy ? CustomersOnly : null;
+            }));
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
+    }
+
+    [Fact]
+    public async Task Options_that_read_the_endpoints_do_not_make_UseAuthorization_necessary()
+    {
+        await using var host = await StartWithTimeoutAsync(
+            services => services.AddOptions<AuthorizationOptions>()
+                .Configure<EndpointDataSource>((options, source) => _ = source.Endpoints),
+            routes: app => app.UseRouting());
+
+        await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
     }
 
     [Fact]
@@ -150,6 +203,49 @@ public sealed class ApplicationPolicyTests
     }
 
     [Fact]
+    public async Task A_user_of_another_scheme_does_not_become_an_operator_if_the_default_policy_also_names_the_default_scheme()
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app => app.MapFailover("/direct").RequireAuthorization(),
+            services: services => AddCustomerScheme(services).AddAuthorizationBuilder()
+                .SetDefaultPolicy(new AuthorizationPolicyBuilder(TestScheme.Name, CustomerScheme.Name).RequireAuthenticatedUser().Build())
+                .AddPolicy(FailoverPolicies.View, policy => policy.RequireRole("operators", "guests")));
+
+        Assert.Equal(OperatorsOnly, await GetStatusAsync(host, "/direct"));
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData(TestScheme.Name)]
+    public async Task Roles_that_middleware_changes_count_if_the_default_policy_names_no_other_scheme(params string[] schemes)
+    {
+        await using var host = await OperatorHost.StartAsync(
+            routes: app =>
+            {
+                app.Use(SwapRoles);
+                app.MapFailover("/direct").RequireAuthorization();
+            },
+            services: services => services.AddAuthorizationBuilder()
+                .SetDefaultPolicy(new AuthorizationPolicyBuilder(schemes).RequireAuthenticatedUser().Build()));
+
+        var swapped = new Responses(Anonymous: Unauthorized, Customer: OK, Operator: Forbidden);
+        Assert.Equal(swapped, await GetStatusAsync(host, "/direct"));
+        Assert.Equal(swapped, await SendAsync(user => host.PostAsync("/direct/elections/orders/resume", "{}", user)));
+
+        static Task SwapRoles(HttpContext context, RequestDelegate next)
+        {
+            if (context.User.Identity?.Name is { } name)
+            {
+                var role = context.User.IsInRole("operators") ? "customers" : "operators";
+                Claim[] claims = [new(ClaimTypes.Name, name), new(ClaimTypes.Role, role)];
+                context.User = new ClaimsPrincipal(new ClaimsIdentity(claims, TestScheme.Name));
+            }
+
+            return next(context);
+        }
+    }
+
+    [Fact]
     public async Task A_requirement_that_names_only_a_scheme_applies()
     {
         await using var host = await OperatorHost.StartAsync(routes: app =>
@@ -188,6 +284,11 @@ public sealed class ApplicationPolicyTests
         Assert.Equal(OperatorsOnly, await SendAsync(user => host.PostAsync($"{prefix}/elections/orders/resume", "{}", user)));
         Assert.Single(host.Operations.Commands);
     }
+
+    // A deadlock while the endpoints are built would block the calling thread.
+    private static Task<OperatorHost> StartWithTimeoutAsync(Action<IServiceCollection> services, Action<WebApplication>? routes = null) =>
+        Task.Run(() => OperatorHost.StartAsync(routes: routes, services: services))
+            .WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken);
 
     private static Task<Responses> GetLeaderAsync(OperatorHost host, string prefix) =>
         SendAsync(user => host.GetAsync($"{prefix}/elections/elsewhere/leader", user));
@@ -246,5 +347,12 @@ public sealed class ApplicationPolicyTests
         public Task<AuthorizationPolicy> GetDefaultPolicyAsync() => _configured.GetDefaultPolicyAsync();
 
         public Task<AuthorizationPolicy?> GetFallbackPolicyAsync() => Task.FromResult<AuthorizationPolicy?>(CustomersOnly);
+    }
+
+    private sealed class PerRequestFallbackProvider(IOptions<AuthorizationOptions> options, IHttpContextAccessor accessor)
+        : DefaultAuthorizationPolicyProvider(options), IAuthorizationPolicyProvider
+    {
+        Task<AuthorizationPolicy?> IAuthorizationPolicyProvider.GetFallbackPolicyAsync() =>
+            Task.FromResult(accessor.HttpContext is null ? null : CustomersOnly);
     }
 }
