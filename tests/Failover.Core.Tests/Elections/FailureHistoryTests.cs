@@ -188,6 +188,18 @@ public sealed class FailureHistoryTests
     }
 
     [Fact]
+    public void One_service_failure_opens_an_incident_again_if_its_short_term_had_resolved_it()
+    {
+        Fail(12, 12, 12);
+        _builder.Lead("b").Now += TimeSpan.FromSeconds(70);
+        Assert.Null(Read());
+
+        _builder.Apply(new Command.Vacate("e", 4, VacancyCause.ServiceFailed, null, 0));
+        Assert.Equal(4, Read()?.LastFailure.Term);
+        Assert.Equal(4, ReadSlowJob()?.LastFailure.Term);
+    }
+
+    [Fact]
     public void Three_crashes_after_a_resolved_incident_open_one_without_the_old_error()
     {
         Fail(12, 12, 12);

@@ -179,6 +179,23 @@ public sealed class LongestWaitTests
         AssertWait(idle, 0);
     }
 
+    /// <summary>Duplicate registrations would merge into one series, so only the cost of a collection shows such a leak.</summary>
+    [Fact]
+    public async Task Collecting_the_gauge_does_not_allocate_more_after_many_terms()
+    {
+        await using var loop = new LimitedLoop(limit: 1);
+        await loop.StartAsync(0);
+        var afterFirstTerm = MeasureAllocatedBytes(loop.Harness);
+
+        for (var term = 1; term <= 100; term++)
+        {
+            await loop.ReleaseAsync(0, term);
+            await loop.StartAsync(0, term + 1);
+        }
+
+        Assert.InRange(MeasureAllocatedBytes(loop.Harness), 1, afterFirstTerm);
+    }
+
     private static void SetTimeout(ElectionOptions election) => election.ProgressTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Leads a key, and waits until this many of its loops have started a round, and the others are queued.</summary>
@@ -201,9 +218,32 @@ public sealed class LongestWaitTests
     /// <summary>Returns each series of the host as its election, its class and its value.</summary>
     private static List<string> Collect(Harness harness)
     {
-        var factory = harness.Services.GetRequiredService<IMeterFactory>();
         List<string> series = [];
-        using var listener = new MeterListener();
+        using var listener = Listen(harness);
+        listener.SetMeasurementEventCallback<double>((_, value, tags, _) =>
+        {
+            Assert.Equal(["failover.cluster", "failover.election", "failover.round"], tags.ToArray().Select(tag => tag.Key));
+            series.Add($"{tags[1].Value} {tags[2].Value} {value}");
+        });
+        listener.RecordObservableInstruments();
+        return [.. series.Order(StringComparer.Ordinal)];
+    }
+
+    private static long MeasureAllocatedBytes(Harness harness)
+    {
+        using var listener = Listen(harness);
+
+        // The first collection also allocates for types that are initialized once.
+        listener.RecordObservableInstruments();
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        listener.RecordObservableInstruments();
+        return GC.GetAllocatedBytesForCurrentThread() - before;
+    }
+
+    private static MeterListener Listen(Harness harness)
+    {
+        var factory = harness.Services.GetRequiredService<IMeterFactory>();
+        var listener = new MeterListener();
         listener.InstrumentPublished = (instrument, _) =>
         {
             if (instrument.Meter.Scope == factory && instrument is { Name: "failover.round.longest_wait", Unit: "s" })
@@ -211,14 +251,8 @@ public sealed class LongestWaitTests
                 listener.EnableMeasurementEvents(instrument);
             }
         };
-        listener.SetMeasurementEventCallback<double>((_, value, tags, _) =>
-        {
-            Assert.Equal(["failover.cluster", "failover.election", "failover.round"], tags.ToArray().Select(tag => tag.Key));
-            series.Add($"{tags[1].Value} {tags[2].Value} {value}");
-        });
         listener.Start();
-        listener.RecordObservableInstruments();
-        return [.. series.Order(StringComparer.Ordinal)];
+        return listener;
     }
 
     private sealed class Import(ServiceScript script) : ILeaderRound
