@@ -19,6 +19,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
           dotnet-version: 10.0.x
       # Clearing the exemptions of Directory.Build.props makes errors of NU1900 (the advisories could not be downloaded)

@@ -32,6 +32,8 @@ jobs:
           fetch-depth: 0 # The compatibility tests build earlier releases.
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
           dotnet-version: 10.0.x
       - name: Build

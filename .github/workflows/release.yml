@@ -1,9 +1,11 @@
 # Builds the NuGet packages and the native CLI for a tag such as v1.2.0, and attaches them to a draft release.
+# A manual run is a rehearsal, which builds the same files and creates no release.
 name: Release
 
 on:
   push:
     tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -25,9 +27,12 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
           dotnet-version: 10.0.x # With global.json, this action would install the unpatched 10.0.100.
       - name: Check that the tag matches the version
+        if: github.ref_type == 'tag'
         run: |
           version=$(dotnet msbuild src/Failover -getProperty:VersionPrefix)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "The tag is $GITHUB_REF_NAME, but VersionPrefix is $version."; exit 1; }
@@ -64,6 +69,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
           dotnet-version: 10.0.x
       - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native
@@ -93,6 +100,7 @@ jobs:
 
   release:
     needs: [packages, native]
+    if: github.event_name == 'push' # A manual run can also be started on a tag.
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
