@@ -68,10 +68,16 @@ public sealed class ApplicationPolicyTests
     }
 
     [Fact]
-    public async Task A_fallback_policy_that_a_custom_provider_returns_only_during_a_request_does_not_apply()
+    public async Task A_fallback_policy_that_a_custom_provider_returns_only_for_later_requests_does_not_apply()
     {
         await using var host = await OperatorHost.StartAsync(services: services =>
-            AddCustomerScheme(services).AddHttpContextAccessor().AddSingleton<IAuthorizationPolicyProvider, PerRequestFallbackProvider>());
+            AddCustomerScheme(services).AddSingleton<IAuthorizationPolicyProvider, CustomerFallbackProvider>());
+        var provider = (CustomerFallbackProvider)host.Services.GetRequiredService<IAuthorizationPolicyProvider>();
+
+        // Routing builds the endpoints during the first request.
+        provider.Fallback = null;
+        Assert.Equal(Unrestricted, await GetLeaderAsync(host, "/failover"));
+        provider.Fallback = CustomersOnly;
 
         await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
     }
@@ -342,17 +348,12 @@ public sealed class ApplicationPolicyTests
     {
         private readonly DefaultAuthorizationPolicyProvider _configured = new(options);
 
+        public AuthorizationPolicy? Fallback { get; set; } = CustomersOnly;
+
         public Task<AuthorizationPolicy?> GetPolicyAsync(string policyName) => _configured.GetPolicyAsync(policyName);
 
         public Task<AuthorizationPolicy> GetDefaultPolicyAsync() => _configured.GetDefaultPolicyAsync();
 
-        public Task<AuthorizationPolicy?> GetFallbackPolicyAsync() => Task.FromResult<AuthorizationPolicy?>(CustomersOnly);
-    }
-
-    private sealed class PerRequestFallbackProvider(IOptions<AuthorizationOptions> options, IHttpContextAccessor accessor)
-        : DefaultAuthorizationPolicyProvider(options), IAuthorizationPolicyProvider
-    {
-        Task<AuthorizationPolicy?> IAuthorizationPolicyProvider.GetFallbackPolicyAsync() =>
-            Task.FromResult(accessor.HttpContext is null ? null : CustomersOnly);
+        public Task<AuthorizationPolicy?> GetFallbackPolicyAsync() => Task.FromResult(Fallback);
     }
 }
