@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Failover;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,6 +17,21 @@ public sealed class LeaderServicesTests
         sealed class TestInvoices(Func<Task> round) : IInvoices
         {
             public Task SendDueAsync(Leadership leadership, CancellationToken lost) => round();
+        }
+        """;
+
+    private const string TestSensor =
+        """
+        sealed class TestSensor(System.Collections.Concurrent.ConcurrentQueue<long> savedTerms) : ISensor
+        {
+            public async IAsyncEnumerable<double> ReadAllAsync(CancellationToken lost)
+            {
+                yield return 21.5;
+                await Task.Delay(Timeout.Infinite, lost);
+            }
+
+            public async Task SaveAsync(double reading, Leadership leadership, CancellationToken lost) =>
+                savedTerms.Enqueue(leadership.Term);
         }
         """;
 
@@ -67,6 +83,20 @@ public sealed class LeaderServicesTests
         var leadership = await worker.Election.WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync();
         Assert.Equal(1, leadership.Term);
         Assert.Empty(cluster.Errors);
+    }
+
+    [Fact]
+    public async Task The_service_without_rounds_works_once_in_each_term()
+    {
+        ConcurrentQueue<long> savedTerms = [];
+        var recipe = new DocsPage(Page, edit: code => code + TestSensor).LoadApplication("class SensorRecorder");
+        var example = recipe.Method.Module;
+        await using var cluster = new RecipeCluster(ExistingApplication.With(recipe), services =>
+            services.AddSingleton(savedTerms).AddScoped(example.GetType("ISensor")!, example.GetType("TestSensor")!));
+
+        await cluster.RunTermsAsync((_, _, term) => Eventually.TrueAsync(() => savedTerms.Contains(term)));
+
+        Assert.Equal([1, 2, 3], savedTerms);
     }
 
     /// <summary>The production checklist's advice for a broken release.</summary>
