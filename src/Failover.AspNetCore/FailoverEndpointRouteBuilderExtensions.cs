@@ -21,7 +21,7 @@ public static class FailoverEndpointRouteBuilderExtensions
     /// </summary>
     /// <param name="endpoints">The application.</param>
     /// <param name="prefix">The path prefix of the endpoints. Default: <c>/failover</c>.</param>
-    /// <returns>A builder for all the endpoints. For example, <c>.RequireHost("*:8443")</c> restricts them to a dedicated port.</returns>
+    /// <returns>A builder for all the endpoints.</returns>
     /// <exception cref="InvalidOperationException"><c>AddFailover</c> was not called.</exception>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">The options are out of range.</exception>
     /// <example>

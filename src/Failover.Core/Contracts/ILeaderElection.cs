@@ -53,8 +53,8 @@ public interface ILeaderElection
     IAsyncEnumerable<ElectionSnapshot> WatchAsync(CancellationToken cancellationToken = default);
 
     /// <summary>
-    /// Resigns the leadership that this process holds. Its leader services are stopped and awaited, and then another member is promoted.
-    /// This member is ineligible for the duration of the <c>Quarantine</c> setting.
+    /// Resigns the leadership that this process holds. Its leader services are stopped and awaited, and then the election's policy decides
+    /// on the successor. This member is ineligible for the duration of the <c>Quarantine</c> setting.
     /// </summary>
     /// <remarks>The call resigns this member's current term, even if the caller is left over from an earlier one.</remarks>
     /// <param name="reason">The reason to record in the audit trail; at most 1,024 characters.</param>

@@ -11,8 +11,8 @@ namespace Failover;
 /// responded.
 /// </para>
 /// <para>
-/// Only a completed round ends a series of failures. With a backlog, work for about one interval and return; the next round then starts at
-/// once. Work that never returns, such as a subscription, belongs in a <see cref="LeaderService"/>.
+/// Only a completed round ends a series of failures. With a backlog, work for about 10 s and return, so that the next round
+/// continues. Work that never returns, such as a subscription, belongs in a <see cref="LeaderService"/>.
 /// </para>
 /// </remarks>
 public interface ILeaderRound

@@ -7,8 +7,9 @@ namespace Failover;
 /// <remarks>
 /// The service starts when the leadership begins. When the leadership ends, <c>lost</c> is cancelled and the task is awaited; during a
 /// handover, no successor is promoted until the task completes. Two runs for the same election never overlap in one process. If the
-/// service throws, the member resigns and is quarantined. If it returns while the leadership is held, the member remains the leader. A
-/// cancellation while the host is stopping counts as a return, so the service may also observe <c>ApplicationStopping</c>.
+/// service throws, the member by default resigns and is quarantined. If it returns while the leadership is held, the member remains the
+/// leader, unless a <c>ProgressTimeout</c> expires. A cancellation while the host is stopping counts as a return, so the service may also
+/// observe <c>ApplicationStopping</c>.
 /// </remarks>
 public abstract class LeaderService
 {
