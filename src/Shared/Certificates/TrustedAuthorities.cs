@@ -4,8 +4,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Failover.Shared;
 
 /// <summary>
-/// A configured set of certificate authorities (CAs). Each is a trust anchor: listing an intermediate CA does not trust its issuer. Nothing
-/// is downloaded. Thread-safe.
+/// A configured set of certificate authorities (CAs). Each is a trust anchor: listing an intermediate CA does not trust its issuer. On
+/// Linux, nothing is downloaded. Thread-safe.
 /// </summary>
 internal sealed class TrustedAuthorities(X509Certificate2Collection certificates)
 {
