@@ -31,6 +31,7 @@ public sealed class ReleasedDataTests
     [InlineData("3a987f5c", "n1", "n2", "n3")]
     [InlineData("3a1932f2", "n1", "n2", "n3")]
     [InlineData("0e7d6a77", "n1", "n2", "n3")]
+    [InlineData("a803751d", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -86,6 +87,7 @@ public sealed class ReleasedDataTests
     [InlineData("3a987f5c")]
     [InlineData("3a1932f2")]
     [InlineData("0e7d6a77")]
+    [InlineData("a803751d")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));

@@ -31,8 +31,9 @@ internal static class Releases
     public const string V1_8 = "da3a4b6b393a7ffd4ee0b077412253c3adf5f5ba";
     public const string V1_9 = "3a987f5c2d9b7906c9c4cb8928962c124213d03f";
     public const string V1_10 = "3a1932f2c3455c3a85917d20a0bd8d8a822cf581";
+    public const string V1_11_0 = "0e7d6a77a9de51e7d14cf206354e0c4cfd354840";
 
     /// <summary>The baseline of package validation. .ci/testbed/install.sh reads the commit from this declaration.</summary>
-    public const string Latest = "0e7d6a77a9de51e7d14cf206354e0c4cfd354840";
-    public const string LatestVersion = "1.11.0";
+    public const string Latest = "a803751dbe105d6070ed9b4a3807d5844ee100d9";
+    public const string LatestVersion = "1.11.1";
 }

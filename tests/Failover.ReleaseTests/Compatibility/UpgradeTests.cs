@@ -75,6 +75,7 @@ public sealed class UpgradeTests
     [InlineData(V1_8, false)]
     [InlineData(V1_9, false)]
     [InlineData(V1_10, false)]
+    [InlineData(V1_11_0, false)]
     public Task Members_of_an_older_release_are_upgraded_and_downgraded_one_by_one(string release, bool usesFormat3) =>
         RollAsync(release, usesFormat3);
 

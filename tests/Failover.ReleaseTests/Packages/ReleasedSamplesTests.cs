@@ -28,6 +28,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     [InlineData(Releases.V1_8)]
     [InlineData(Releases.V1_9)]
     [InlineData(Releases.V1_10)]
+    [InlineData(Releases.V1_11_0)]
     public Task The_demos_of_the_other_releases_build_and_run_with_the_packages(string commit) => RunDemoAsync(commit);
 
     private async Task RunDemoAsync(string commit)
