@@ -5,7 +5,7 @@ namespace Failover.Storage;
 
 /// <summary>
 /// Detects a disk on which writes neither complete nor fail, such as a network volume whose server is down. It monitors the member's
-/// writes, and probes the disk when there are none.
+/// writes, and probes the disk when there are none, or when they are late.
 /// </summary>
 internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILogger logger) : IAsyncDisposable
 {
@@ -25,6 +25,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     private int _idleChecks;
     private long? _pendingSince;
     private long _logFlushedAt;
+    private long _slowFlushTicks;
     private volatile Hang? _hang;
 
     /// <summary>The disk's problem as a sentence fragment, or null while it is healthy. Safe to read from any thread.</summary>
@@ -32,6 +33,12 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
 
     /// <summary>The flush time. Every recorded write and every probe updates it, so it is never more than seconds old.</summary>
     public FlushTimer Flushes { get; init; } = new(TimeProvider.System);
+
+    /// <summary>
+    /// How long the latest probe took to complete if that exceeded the write timeout, and otherwise zero. It distinguishes a slow disk
+    /// from one that hangs. Thread-safe.
+    /// </summary>
+    public TimeSpan SlowFlush => new(Volatile.Read(ref _slowFlushTicks));
 
     /// <summary>The disk probe. Tests replace it.</summary>
     internal Action<string> Probe { get; init; } = WriteProbeFile;
@@ -100,6 +107,12 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         {
             _probing = DiskThreads.RunAsync(RunProbe);
         }
+
+        // A write to the log takes several flushes, so it would show too late that the disk is only slow.
+        if ((_hang is not null || SlowFlush > TimeSpan.Zero) && _probing.IsCompleted)
+        {
+            _probing = DiskThreads.RunAsync(RunUnmonitoredProbe);
+        }
     }
 
     /// <summary>Waits briefly for a pending probe, so that the directory can be deleted.</summary>
@@ -124,12 +137,39 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         using var write = Begin();
         try
         {
-            Flushes.Measure(() => Probe(directory));
+            Flushes.Measure(TimeProbe);
             _disk = Volume.Describe(Volume.Follow(directory));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The disk is responsive. The next real write reports the error.
+        }
+    }
+
+    /// <summary>Not monitored, because it must not end the hang of another write.</summary>
+    private void RunUnmonitoredProbe()
+    {
+        try
+        {
+            TimeProbe();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // A real write reports the error.
+        }
+    }
+
+    private void TimeProbe()
+    {
+        var began = timeProvider.GetTimestamp();
+        try
+        {
+            Probe(directory);
+        }
+        finally
+        {
+            var duration = timeProvider.GetElapsedTime(began);
+            Volatile.Write(ref _slowFlushTicks, duration >= WriteTimeout ? duration.Ticks : 0);
         }
     }
 

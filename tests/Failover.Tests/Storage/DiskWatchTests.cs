@@ -36,6 +36,53 @@ public sealed class DiskWatchTests : IDisposable
     }
 
     [Fact]
+    public async Task A_probe_measures_a_slow_disk_while_a_write_is_pending_and_until_the_disk_is_fast_again()
+    {
+        var flush = TimeSpan.FromSeconds(4);
+        await using var watch = Create(_ => _clock.Advance(flush));
+        var write = watch.Begin();
+        Check(watch);
+
+        watch.Check(isAlone: false);
+        await Eventually.TrueAsync(() => watch.SlowFlush == TimeSpan.FromSeconds(4));
+        Assert.NotNull(watch.Problem);
+
+        flush = TimeSpan.FromMilliseconds(500);
+        write.Dispose();
+        await Eventually.TrueAsync(() =>
+        {
+            // Entries flow, so there is no probe for idleness.
+            watch.Begin().Dispose();
+            watch.Check(isAlone: false);
+            return watch.SlowFlush == TimeSpan.Zero;
+        });
+    }
+
+    [Fact]
+    public async Task A_disk_that_hangs_does_not_count_as_slow()
+    {
+        using var ends = new ManualResetEventSlim();
+        var probed = new TaskCompletionSource();
+        await using var watch = Create(_ =>
+        {
+            probed.SetResult();
+            ends.Wait(TestContext.Current.CancellationToken);
+        });
+        using var write = watch.Begin();
+        Check(watch);
+        Check(watch);
+        await probed.Task.SoonAsync();
+
+        for (var i = 0; i < 60; i++)
+        {
+            Check(watch);
+        }
+
+        Assert.Equal(TimeSpan.Zero, watch.SlowFlush);
+        ends.Set();
+    }
+
+    [Fact]
     public async Task The_disk_counts_as_busy_during_a_write_and_after_a_flush_of_the_log()
     {
         await using var watch = Create(_ => { });

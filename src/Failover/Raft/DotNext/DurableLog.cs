@@ -89,7 +89,10 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>How long a flush takes on this disk.</summary>
     public TimeSpan FlushTime => _flusher.FlushTime;
 
-    /// <summary>When the pending write began; null if there is none.</summary>
+    /// <inheritdoc cref="DiskWatch.SlowFlush"/>
+    public TimeSpan SlowFlush => _flusher.SlowFlush;
+
+    /// <summary>When the oldest pending write began; null if there is none.</summary>
     public TimeSpan? WritingSince => _hardState.Clock.Since ?? _flusher.Clock.Since;
 
     /// <summary>The followers' acknowledgements in this member's leadership; null once another leader is known.</summary>

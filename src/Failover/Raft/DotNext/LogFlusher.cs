@@ -25,10 +25,12 @@ internal sealed class LogFlusher(
     private RaftPages? _durablePages;
     private bool _isClosed;
 
-    /// <summary>Tracks the pending write.</summary>
+    /// <summary>Tracks the pending writes.</summary>
     public WriteClock Clock { get; } = new(TimeProvider.System);
 
     public TimeSpan FlushTime => directory.Disk.Flushes.Typical;
+
+    public TimeSpan SlowFlush => directory.Disk.SlowFlush;
 
     /// <summary>The last entry that is flushed and covered by the progress record.</summary>
     public long DurableIndex => directory.Progress.Current.LastIndex;
