@@ -7,6 +7,7 @@ internal sealed class CoordinatorMessageHandler(
     AppliedStateHandler appliedState,
     RenewalTracker lease,
     RenewalSender renewals,
+    StalenessTracker staleness,
     CandidacyReports candidacy,
     ActingLeaderships leaderships,
     PendingRequests requests,
@@ -52,7 +53,7 @@ internal sealed class CoordinatorMessageHandler(
                 output(new SessionOutput.StuckServicesChanged(stuck.Items));
                 break;
             case SessionMessage.Confirmed confirmed when channel.IsOpen:
-                OnConfirmed(confirmed.Number, now);
+                OnConfirmed(confirmed, now);
                 break;
             case SessionMessage.Release release:
                 leaderships.ReleaseRequested(lifecycle.State, release);
@@ -113,11 +114,16 @@ internal sealed class CoordinatorMessageHandler(
         shutdown.Resume();
     }
 
-    private void OnConfirmed(long number, TimeSpan now)
+    private void OnConfirmed(SessionMessage.Confirmed confirmed, TimeSpan now)
     {
-        if (!lease.Confirm(number))
+        if (!lease.Confirm(confirmed.Number))
         {
             return;
+        }
+
+        if (confirmed.Index > lifecycle.State.Index)
+        {
+            staleness.FoundBehind(lifecycle.Id, now);
         }
 
         output(new SessionOutput.ExtendLease(lifecycle.Id, lease.Until!.Value));

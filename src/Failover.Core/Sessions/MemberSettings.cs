@@ -6,6 +6,9 @@ namespace Failover.Sessions;
 /// <summary>The settings of a member's session, already validated.</summary>
 internal sealed record MemberSettings
 {
+    /// <summary>Long enough for a disk that stalls for a few seconds.</summary>
+    public static readonly TimeSpan DefaultMaxStaleTime = TimeSpan.FromSeconds(10);
+
     public required string Member { get; init; }
 
     /// <summary>A random id of this process.</summary>
@@ -34,6 +37,9 @@ internal sealed record MemberSettings
     public IEnumerable<Registration> AllRegistrations => Registrations.Concat(PartitionSets.SelectMany(set => set.Expand()));
 
     public required Timing Timing { get; init; }
+
+    /// <summary>How long this member may apply nothing while the coordinator is ahead, before it lets its lease expire.</summary>
+    public TimeSpan MaxStaleTime { get; init; } = DefaultMaxStaleTime;
 
     /// <summary>Whether only lease expiry proves that this process has ended.</summary>
     public bool LeaseExpiryOnly { get; init; }

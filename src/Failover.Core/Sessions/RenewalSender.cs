@@ -2,7 +2,12 @@ namespace Failover.Sessions;
 
 /// <summary>Sends lease renewals, periodically or on demand. They carry this member's health and whether it is shutting down.</summary>
 internal sealed class RenewalSender(
-    MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, PositionReports positions, SessionShutdown shutdown)
+    MemberSettings settings,
+    CoordinatorChannel channel,
+    RenewalTracker lease,
+    PositionReports positions,
+    StalenessTracker staleness,
+    SessionShutdown shutdown)
 {
     private KeySourceProblem[] _keySourceProblems = [];
     private StuckService[] _stuckServices = [];
@@ -35,16 +40,24 @@ internal sealed class RenewalSender(
 
     public void Renew(TimeSpan now)
     {
-        if (channel.IsOpen)
+        if (!channel.IsOpen)
         {
-            DueAt = now + settings.Timing.RenewalInterval;
-            positions.SendChanged();
-            var isUrgent = !IsConfirmed || lease.HasRequests;
-            channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent)
-            {
-                KeySources = _keySourceProblems.Length > 0 ? _keySourceProblems : null,
-                Stuck = _stuckServices.Length > 0 ? _stuckServices : null,
-            });
+            return;
         }
+
+        DueAt = now + settings.Timing.RenewalInterval;
+        if (staleness.IsExcessive)
+        {
+            // Positions are withheld as well, because the coordinator counts them as contact.
+            return;
+        }
+
+        positions.SendChanged();
+        var isUrgent = !IsConfirmed || lease.HasRequests;
+        channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent)
+        {
+            KeySources = _keySourceProblems.Length > 0 ? _keySourceProblems : null,
+            Stuck = _stuckServices.Length > 0 ? _stuckServices : null,
+        });
     }
 }

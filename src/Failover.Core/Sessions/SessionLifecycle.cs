@@ -9,6 +9,7 @@ internal sealed class SessionLifecycle(
     RenewalTracker lease,
     RenewalSender renewals,
     ActingLeaderships leaderships,
+    StalenessTracker staleness,
     SessionShutdown shutdown,
     Action<SessionOutput> output)
 {
@@ -25,7 +26,9 @@ internal sealed class SessionLifecycle(
         SendHello(now);
     }
 
-    /// <summary>Requests the session from the coordinator, unless the services of an ended leadership are still running.</summary>
+    /// <summary>
+    /// Requests the session from the coordinator, unless the services of an ended leadership are still running, or the state is too stale.
+    /// </summary>
     public void SendHello(TimeSpan now)
     {
         channel.BeginHandshake(now);
@@ -35,12 +38,31 @@ internal sealed class SessionLifecycle(
             return;
         }
 
+        if (staleness.IsExcessive)
+        {
+            // With a session, this member would count as up, and could be promoted again.
+            return;
+        }
+
         if (lease.Until is null && !State.IsOpen(Id))
         {
             Id = Id with { Incarnation = Math.Max(Id.Incarnation, State.LastIncarnationOf(settings.Member) + 1) };
         }
 
         channel.Send(settings.CreateHello(Id, State, renewals.Unfit));
+    }
+
+    /// <summary>Sends the handshake or the renewal that was withheld. The lease could expire before the channel times out.</summary>
+    public void Resume(TimeSpan now)
+    {
+        if (channel.IsHandshaking)
+        {
+            SendHello(now);
+        }
+        else
+        {
+            renewals.Renew(now);
+        }
     }
 
     /// <summary>Ends a session that the coordinator reports as outdated. The next one follows the coordinator's last incarnation.</summary>

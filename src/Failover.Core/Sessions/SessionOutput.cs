@@ -63,6 +63,9 @@ internal abstract record SessionOutput
     /// <summary>The summary of all members' stuck services has changed.</summary>
     public sealed record StuckServicesChanged(IReadOnlyList<StuckService> Items) : SessionOutput;
 
+    /// <summary>This member's state has become stale or more stale, or is advancing again.</summary>
+    public sealed record StalenessChanged(Staleness Level) : SessionOutput;
+
     /// <summary>The session has ended permanently, and this member holds no leadership.</summary>
     public sealed record Stopped : SessionOutput;
 }

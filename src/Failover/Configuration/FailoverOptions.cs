@@ -222,7 +222,8 @@ public sealed class FailoverOptions
 
     /// <summary>
     /// How long a work item may wait for the thread pool before this member stops renewing its lease, so that another member takes over.
-    /// A value below <see cref="LeaseDuration"/> counts as <see cref="LeaseDuration"/>. Default: 10 s. From 0 to 1 h.
+    /// A value below <see cref="LeaseDuration"/> counts as <see cref="LeaseDuration"/>. A value above 10 s also delays the failover from a
+    /// hung disk. Default: 10 s. From 0 to 1 h.
     /// </summary>
     public TimeSpan MaxThreadPoolDelay { get; set; } = TimeSpan.FromSeconds(10);
 

@@ -48,4 +48,9 @@ internal static partial class TimingLog
         "This member stopped coordinating, because its thread pool was starved while a log entry or a connection needed it. Remove " +
         "blocking calls from thread pool threads, or raise ThreadPool.SetMinThreads.")]
     public static partial void ResignedWhileStarved(this ILogger logger);
+
+    [LoggerMessage(2519, LogLevel.Warning,
+        "This member has applied no log entry for at least {Seconds:0} s, although the coordinator is ahead. It stops renewing its lease " +
+        "until it applies one, because it would not learn of a promotion. Check its disk and its connections to the voters.")]
+    public static partial void RenewalsWithheld(this ILogger logger, double seconds);
 }

@@ -3,6 +3,7 @@ using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Membership;
 using Failover.Sessions;
+using Failover.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Driver;
@@ -54,6 +55,20 @@ internal sealed class DriverContext
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>Whether this member's staleness is at least <see cref="Staleness.Lasting"/>. Thread-safe.</summary>
+    public bool IsStale
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>The disk of this member's log, or null if it has none. Thread-safe.</summary>
+    public DiskWatch? Disk
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     public TimeSpan Now => TimeProvider.GetElapsedTime(0);
 
     /// <summary>This member's name.</summary>
@@ -71,6 +86,7 @@ internal sealed class DriverContext
     {
         Calls.Reset();
         IsStopping = false;
+        IsStale = false;
         Feed.Failure = null;
         Inbox = new Inbox(TimeProvider);
         Channels = new ChannelTable(Inbox, _logger);

@@ -28,6 +28,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
     /// <summary>Derives the settings of a new process. Options that no other layer needs are read directly.</summary>
     public static DriverSettings Create(FailoverOptions options, ClusterSettings settings, CurrentVoters voters)
     {
+        var maxThreadPoolDelay = options.MaxThreadPoolDelay > settings.Timing.Lease ? options.MaxThreadPoolDelay : settings.Timing.Lease;
         var session = new MemberSettings
         {
             Member = settings.Self,
@@ -53,6 +54,11 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
                    select new PartitionRegistration(Register(set.Name, election, balancesByDefault: true), set.Count),
             ],
             Timing = settings.Timing,
+
+            // A starved member applies nothing either.
+            MaxStaleTime = maxThreadPoolDelay > MemberSettings.DefaultMaxStaleTime
+                ? maxThreadPoolDelay
+                : MemberSettings.DefaultMaxStaleTime,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
                 || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
             EndsWithServicesOf = settings.Elections
@@ -77,7 +83,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
         };
         return new DriverSettings(session, coordinator)
         {
-            MaxThreadPoolDelay = options.MaxThreadPoolDelay > settings.Timing.Lease ? options.MaxThreadPoolDelay : settings.Timing.Lease,
+            MaxThreadPoolDelay = maxThreadPoolDelay,
             QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure,
             Groups = settings.Groups.Where(group => options.IsCandidateOf(group.Value))
                 .ToDictionary(group => group.Key, group => Register(group.Key, group.Value, balancesByDefault: true)),

@@ -13,11 +13,24 @@ public sealed class ConfirmationTests
         Assert.Null(coordinator.Take<CoordinatorOutput.RaftRoundTrip>());
 
         coordinator.Coordinator.RoundTripEnded(round.Id, true, coordinator.Now);
-        Assert.Equal(new SessionMessage.Confirmed(first), Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("a")));
+        Assert.Equal(first, Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("a")).Number);
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("b"));
 
         coordinator.CompleteReadIndexRounds();
-        Assert.Equal(new SessionMessage.Confirmed(second), Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("b")));
+        Assert.Equal(second, Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("b")).Number);
+    }
+
+    [Fact]
+    public void A_confirmation_carries_the_index_that_the_coordinator_has_applied()
+    {
+        var coordinator = CoordinatorHarness.Settled();
+
+        coordinator.SendRenewal("a");
+        coordinator.CompleteReadIndexRounds();
+
+        var index = Assert.Single(coordinator.SentTo<SessionMessage.Confirmed>("a")).Index;
+        Assert.NotEqual(0, index);
+        Assert.Equal(coordinator.Log.State.Index, index);
     }
 
     [Fact]

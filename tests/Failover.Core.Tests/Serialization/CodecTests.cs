@@ -147,7 +147,7 @@ public sealed class CodecTests
             new SessionMessage.KeySourceProblems(
                 [new KeySourceProblem { Member = "a", Group = "g", Kind = KeySourceProblemKind.Failing, Since = At, ErrorType = "e" }]),
             new SessionMessage.StuckServices([new StuckService { Member = "a", Election = "e", Service = "s", Term = 1, Since = At }]),
-            new SessionMessage.Confirmed(4),
+            new SessionMessage.Confirmed(4) { Index = 9 },
             new SessionMessage.Release("e", 1, VacancyCause.Unhealthy, "disk"),
             new SessionMessage.CommandResponse(new OperatorResult("k", OperatorOutcome.Done, "done", "e", 3) { Request = 3, Digest = "d", IsDryRun = true }),
             new SessionMessage.Query("k", "e", 7),

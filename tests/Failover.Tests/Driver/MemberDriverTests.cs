@@ -50,6 +50,55 @@ public sealed class MemberDriverTests
         await driver.CloseAsync();
     }
 
+    [Theory]
+    [InlineData(0, 10)]
+    [InlineData(4, 42)]
+    public async Task A_stale_member_logs_one_warning_after_a_limit_that_a_slow_disk_extends(int flushSeconds, int limitSeconds)
+    {
+        var (time, diskTime) = (new FakeTimeProvider(), new FakeTimeProvider());
+        await using var port = new SilentPort { Result = new ScriptedChannel(new PeerIdentity("b", Guid.Empty)) };
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        await using (var disk = new DiskWatch("/data/a", diskTime, NullLogger.Instance)
+        {
+            Probe = _ => diskTime.Advance(TimeSpan.FromSeconds(flushSeconds)),
+        })
+        {
+            disk.Check(isAlone: true);
+            await Eventually.TrueAsync(() => disk.SlowFlush == TimeSpan.FromSeconds(flushSeconds));
+            parts.Context.Disk = disk;
+        }
+
+        parts.Start(log);
+        parts.Driver.OnCoordinatorChanged("b");
+        await Eventually.TrueAsync(() => parts.Context.Session.IsOn(1));
+        await ReceiveAsync(new SessionMessage.Welcome(parts.Context.Session.Id));
+
+        await ConfirmAheadAsync(limitSeconds);
+        Assert.True(parts.Context.IsStale);
+        Assert.DoesNotContain(parts.Log.Entries, entry => entry.Id == 2519);
+
+        // A busy thread pool extends the limit as well, up to 90 s.
+        await ConfirmAheadAsync(seconds: 90);
+        Assert.Single(parts.Log.Entries, entry => entry.Id == 2519);
+        await parts.Driver.CloseAsync();
+
+        async Task ConfirmAheadAsync(int seconds)
+        {
+            for (var i = 0; i < 4 * seconds; i++)
+            {
+                await ReceiveAsync(new SessionMessage.Confirmed(long.MaxValue) { Index = 5 });
+                time.Advance(TimeSpan.FromMilliseconds(250));
+            }
+        }
+
+        Task ReceiveAsync(SessionMessage message)
+        {
+            parts.Context.Inbox.Post(now => parts.Context.Session.Received(1, message, now));
+            return parts.Driver.SettleAsync();
+        }
+    }
+
     [Fact]
     public async Task An_unanswered_connect_times_out_within_the_lease_and_the_next_timeout_is_longer()
     {
@@ -257,9 +306,11 @@ public sealed class MemberDriverTests
                 _lease,
                 _metrics,
                 new PromotionPolicyInvoker(_services, TimeSpan.FromSeconds(1), TimeProvider.System, NullLogger.Instance),
-                NullLogger.Instance,
+                Log,
                 NullLogger.Instance);
         }
+
+        public LogRecorder Log { get; } = new();
 
         public DriverContext Context { get; }
 
@@ -273,6 +324,7 @@ public sealed class MemberDriverTests
         {
             _watchdog.Dispose();
             _metrics.Dispose();
+            Log.Dispose();
             await _services.DisposeAsync();
         }
     }
