@@ -74,7 +74,7 @@ groups:
         expr: failover_lease_remaining_seconds <= 0
         for: 30s
         labels: { severity: page }
-        annotations: { summary: "{{ $labels.instance }} has reached no majority for 30 s." }
+        annotations: { summary: "{{ $labels.instance }} has had no valid lease for 30 s." }
       # A member without a valid lease reports 0 voters up, so only connected members are counted.
       - alert: VoterIsDown
         expr: min by (cluster, namespace, failover_cluster) (failover_voters - (failover_voters_up > 0)) > 0

@@ -37,7 +37,7 @@ public sealed class HealthTests
 
         Assert.Equal(["failover-leader-orders", "failover-live", "failover-ready"], report.Entries.Keys.Order());
         Assert.Contains("no session; coordinator: n2", report.Entries["failover-ready"].Description, StringComparison.Ordinal);
-        Assert.Contains("not connected to a majority", report.Entries["failover-leader-orders"].Description, StringComparison.Ordinal);
+        Assert.Contains("not connected to the cluster", report.Entries["failover-leader-orders"].Description, StringComparison.Ordinal);
     }
 
     [Fact]

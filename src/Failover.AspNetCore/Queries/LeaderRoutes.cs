@@ -22,7 +22,7 @@ internal sealed class LeaderRoutes(ManagementApi api)
         Get(
             "/elections/{name}/leader",
             "getLeader",
-            "Returns the current leader and its term, or 503 if there is none or this member is not connected to a majority.",
+            "Returns the current leader and its term, or 503 if there is none or this member is not connected to the cluster.",
             typeof(CurrentLeader),
             LeaderAsync),
     ];

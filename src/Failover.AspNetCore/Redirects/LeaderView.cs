@@ -6,7 +6,7 @@ namespace Failover.AspNetCore.Redirects;
 /// <summary>What this member knows about the leader of the election that a request belongs to.</summary>
 /// <param name="Election">The name of the election.</param>
 /// <param name="IsLeader">Whether this member may act as leader.</param>
-/// <param name="IsOutOfDate">Whether this member is not connected to a majority.</param>
+/// <param name="IsOutOfDate">Whether this member is not connected to the cluster.</param>
 /// <param name="Current">The election's state, or null if the election does not exist.</param>
 internal readonly record struct LeaderView(string Election, bool IsLeader, bool IsOutOfDate, ElectionSnapshot? Current)
 {

@@ -31,7 +31,7 @@ internal static class Problems
 
     /// <summary>Describes an outage to anonymous callers. It omits the cause, which names members and addresses.</summary>
     public static string DescribeUnknownLeader(string election) =>
-        $"the leader of '{election}' is unknown, because this member is not connected to a majority of the voters";
+        $"the leader of '{election}' is unknown, because this member is not connected to the cluster";
 
     /// <summary>The status of each outcome.</summary>
     public static int StatusOf(OperatorOutcome outcome) => outcome switch

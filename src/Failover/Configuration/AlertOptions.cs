@@ -21,7 +21,7 @@ public sealed class AlertOptions
     public string? Command { get; set; }
 
     /// <summary>
-    /// How long an election may have no leader, or this member no majority, before an alert is sent. Default: 30 s. From 1 s to 1 day.
+    /// How long an election may have no leader, or this member no session, before an alert is sent. Default: 30 s. From 1 s to 1 day.
     /// The coordinator's value is also how long a key source must lack a key that no running member has joined before it is retired.
     /// </summary>
     public TimeSpan NobodyLeadsFor { get; set; } = TimeSpan.FromSeconds(30);

@@ -33,7 +33,7 @@ public sealed class OutageTests : IAsyncLifetime
 
         var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync(path), HttpStatusCode.ServiceUnavailable);
 
-        Assert.Contains("not connected to a majority", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains("not connected to the cluster", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -4,8 +4,11 @@ using Failover.Audit;
 using Failover.Driver;
 using Failover.Operations;
 using Failover.Sessions;
+using Failover.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Administration;
 
@@ -92,6 +95,24 @@ public sealed class AlertServiceTests : IAsyncDisposable
         SetSession(false);
 
         await AssertSentOnlyAfterAsync(seconds: 60, Alert.NoMajority);
+    }
+
+    [Fact]
+    public async Task A_voter_without_a_session_names_its_hung_disk_and_does_not_blame_the_majority()
+    {
+        var clock = new FakeTimeProvider();
+        await using var disk = new DiskWatch("/data/n1", clock, NullLogger.Instance) { Probe = _ => { } };
+        using var write = disk.Begin();
+        disk.Check(isAlone: true);
+        clock.Advance(TimeSpan.FromSeconds(42));
+        disk.Check(isAlone: true);
+        _harness.Services.GetRequiredService<DriverContext>().Disk = disk;
+        await StartAsync();
+
+        SetSession(false);
+
+        var alert = await AssertSentOnlyAfterAsync(seconds: 30, Alert.NoMajority);
+        Assert.Matches(@"has had no session in cluster \S+ for at least 30 s, and its disk \(.+\) has not finished a write for 42 s\.", alert.Text);
     }
 
     [Fact]

@@ -83,7 +83,7 @@ public sealed class AlertWatchTests
     [Theory]
     [InlineData("orders", true, "orders has had no leader for at least 1 min 15 s (crash confirmed).")]
     [InlineData("tenant~a", true, "No leader for at least 1 min 15 s in 1 election")]
-    [InlineData("orders", false, "a majority of cluster shop for at least 1 min 15 s.")]
+    [InlineData("orders", false, "no session in cluster shop for at least 1 min 15 s.")]
     public void A_delay_above_a_minute_is_stated_in_minutes_and_seconds(string election, bool hasSession, string expected)
     {
         var scene = new AlertScene(delaySeconds: 75) { HasSession = hasSession };
@@ -117,7 +117,7 @@ public sealed class AlertWatchTests
     }
 
     [Theory]
-    [InlineData(null, "for at least 30 s. Elections have no leader without a majority.")]
+    [InlineData(null, "for at least 30 s. Check its log, and whether a majority of the voters is available.")]
     [InlineData("n2 and n3 are not responding.", "for at least 30 s. n2 and n3 are not responding.")]
     [InlineData("No member to join: <!here>", @"for at least 30 s. No member to join: \u{3c}!here\u{3e}")]
     public void A_lost_majority_is_reported_with_its_cause_if_that_is_known(string? outage, string ending)

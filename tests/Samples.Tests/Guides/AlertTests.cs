@@ -103,7 +103,7 @@ public sealed partial class AlertTests
                     is not null,
                 () => "n3 has not called the program");
 
-            Assert.StartsWith("n3 has been unable to reach a majority", Read(told!).Text, StringComparison.Ordinal);
+            Assert.StartsWith("n3 has had no session in cluster", Read(told!).Text, StringComparison.Ordinal);
             Assert.Equal(Read(told!).Text, (await File.ReadAllTextAsync(Path.ChangeExtension(told!, "text"), Cancelled)).TrimEnd());
         }
         finally

@@ -40,7 +40,11 @@ internal sealed class AlertService(
 
         AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
         var alerts = options.Value.Alerts;
-        var watch = new AlertWatch(alerts.NobodyLeadsFor) { MaxStopTime = settings.MaxStopTime };
+        var watch = new AlertWatch(alerts.NobodyLeadsFor)
+        {
+            MaxStopTime = settings.MaxStopTime,
+            FindDiskProblem = () => driver.Disk?.Problem,
+        };
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);
         var keySources = new KeySourceAlertWatch(alerts.NobodyLeadsFor);

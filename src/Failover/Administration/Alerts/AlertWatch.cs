@@ -9,7 +9,7 @@ namespace Failover.Administration;
 
 /// <summary>
 /// Decides which alerts about leaders this member sends. While it has a session, <see cref="VacancyAlertWatch"/> decides. Without a
-/// majority there is no coordinator, so each member reports the outage itself.
+/// session it cannot rely on a coordinator, so it reports the outage itself. The usual cause is a lost majority, which names the alert.
 /// </summary>
 internal sealed class AlertWatch(TimeSpan delay)
 {
@@ -23,6 +23,9 @@ internal sealed class AlertWatch(TimeSpan delay)
     /// <inheritdoc cref="ClusterSettings.MaxStopTime"/>
     public TimeSpan MaxStopTime { get; init; }
 
+    /// <summary>Returns <see cref="Storage.DiskWatch.Problem"/>, or null if this member has no data directory.</summary>
+    public Func<string?> FindDiskProblem { get; init; } = () => null;
+
     /// <summary>
     /// Returns the alerts to send at this monotonic time. For the abandonment, see <see cref="ClusterFeed.Abandonment"/>.
     /// </summary>
@@ -34,7 +37,7 @@ internal sealed class AlertWatch(TimeSpan delay)
             return ReportAbandonment(status, abandonment);
         }
 
-        // Without a majority the local state is stale, so it must not raise or resolve any other alert.
+        // Without a session the local state is stale, so it must not raise or resolve any other alert.
         if (!status.HasSession)
         {
             _vacancies.ForgetCoordinator();
@@ -64,7 +67,7 @@ internal sealed class AlertWatch(TimeSpan delay)
         // A stopping member ends its own session before the other hosted services stop. That is a problem only if the shutdown hangs.
         var dueAt = now + (isStopping && MaxStopTime > delay ? MaxStopTime : delay);
 
-        // The log cannot advance until a majority is back, so its index identifies the outage.
+        // This member's log does not advance during the outage, so its index identifies the outage.
         _loss ??= new MajorityLoss($"{status.ClusterId}/no-majority-after-{status.Index}", dueAt, IsSent: false);
         if (_loss.IsSent || now < _loss.DueAt)
         {
@@ -72,10 +75,16 @@ internal sealed class AlertWatch(TimeSpan delay)
         }
 
         _loss = _loss with { IsSent = true };
-        var detail = status.Outage is { } outage ? AlertText.QuoteError(outage) : "Elections have no leader without a majority.";
-        var text = $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} "
-            + $"for {AlertText.AtLeast(delay)}. {detail}";
-        return [new Alert(_loss.Id, Alert.NoMajority, status.ClusterId, null, status.Member, text)];
+        var text = $"{status.Member} has had no session in cluster {status.ClusterId} for {AlertText.AtLeast(delay)}";
+        if (FindDiskProblem() is { } disk)
+        {
+            text += $", and {AlertText.QuoteError(disk)}";
+        }
+
+        var detail = status.Outage is { } outage
+            ? AlertText.QuoteError(outage)
+            : "Check its log, and whether a majority of the voters is available.";
+        return [new Alert(_loss.Id, Alert.NoMajority, status.ClusterId, null, status.Member, $"{text}. {detail}")];
     }
 
     private Alert[] ResolveLoss(ClusterStatus status)
@@ -87,7 +96,7 @@ internal sealed class AlertWatch(TimeSpan delay)
             return [];
         }
 
-        var text = $"{status.Member} is connected to a majority of cluster {status.ClusterId} again.";
+        var text = $"{status.Member} has a session in cluster {status.ClusterId} again.";
         return [new Alert($"{loss.Id}-over", Alert.MajorityAgain, status.ClusterId, null, status.Member, text) { Ends = [loss.Id] }];
     }
 
