@@ -8,4 +8,5 @@ internal enum DiskMode
     FailingFlush = 2,
     Slow = 3,
     FailingCheckpoint = 4,
+    Hung = 5,
 }

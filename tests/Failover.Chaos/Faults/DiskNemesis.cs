@@ -63,6 +63,12 @@ internal sealed class DiskNemesis : INemesis
 
     public async Task InjectAsync(Arena arena, Injection injection)
     {
+        if (injection.Fault.Kind is FaultKind.HungDisk or FaultKind.HungDiskUnderReplica)
+        {
+            await new HungDiskFault(arena, injection, _shims).InjectAsync();
+            return;
+        }
+
         var (leader, coordinator) = await arena.RolesAsync();
         var victim = injection.Fault.Choose([leader, coordinator, arena.Names.First(name => name != leader && name != coordinator)]);
         injection.Begin($"{victim}; leader {leader}, coordinator {coordinator}");

@@ -1,4 +1,4 @@
-// Stands between a process and its disk: makes writes and flushes below one directory fail or take long. Loaded by LD_PRELOAD.
+// Stands between a process and its disk: makes writes and flushes below one directory fail, take long or hang. Loaded by LD_PRELOAD.
 // The test writes into the control file, which is mapped: mode, delay in milliseconds (or how many calls are let through before the
 // one that fails), and here the count of failures made.
 #define _GNU_SOURCE
@@ -14,7 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { SOUND = 0, FAILING = 1, FAILING_FLUSH = 2, SLOW = 3, FAILING_CHECKPOINT = 4 };
+enum { SOUND = 0, FAILING = 1, FAILING_FLUSH = 2, SLOW = 3, FAILING_CHECKPOINT = 4, HUNG = 5 };
 
 // DotNext's note of how far its log is committed, written after each commit in the background, when nobody waits for it.
 static const char checkpoint[] = "/raft/checkpoint";
@@ -48,20 +48,28 @@ static int concerns(int file, int only_checkpoint) {
 
 // Returns nonzero when the call must fail.
 static int disturb(int file, int is_flush) {
-    if (!control || control[0] == SOUND || !concerns(file, control[0] == FAILING_CHECKPOINT)) {
+    // Read once, because a call would fail if the disk recovered between two of these comparisons.
+    int mode = control ? control[0] : SOUND;
+    if (mode == SOUND || !concerns(file, mode == FAILING_CHECKPOINT)) {
         return 0;
     }
-    if (control[0] == SLOW) {
+    if (mode == HUNG) {
+        while (control[0] == HUNG) {
+            usleep(10000);
+        }
+        return 0;
+    }
+    if (mode == SLOW) {
         struct timespec delay = { control[1] / 1000, (control[1] % 1000) * 1000000L };
         nanosleep(&delay, NULL);
         return 0;
     }
     // A write to a file that was opened for writing through is a flush as well.
-    if (control[0] == FAILING_FLUSH && !is_flush && !(fcntl(file, F_GETFL) & O_DSYNC)) {
+    if (mode == FAILING_FLUSH && !is_flush && !(fcntl(file, F_GETFL) & O_DSYNC)) {
         return 0;
     }
     // One call fails, and no other: whether that is noticed must not depend on the next.
-    if (control[0] == FAILING_CHECKPOINT && __sync_fetch_and_sub(&control[1], 1) != 0) {
+    if (mode == FAILING_CHECKPOINT && __sync_fetch_and_sub(&control[1], 1) != 0) {
         return 0;
     }
     __sync_fetch_and_add(&control[2], 1);

@@ -28,7 +28,7 @@ internal static class FaultCatalog
         FaultGroup.Disks =>
         [
             FaultKind.FailingDisk, FaultKind.FailingFlush, FaultKind.FailingCheckpoint, FaultKind.FailingCheckpoint, FaultKind.SlowDisk,
-            FaultKind.FullDisk,
+            FaultKind.FullDisk, FaultKind.HungDisk, FaultKind.HungDiskUnderReplica,
         ],
         FaultGroup.Processors =>
         [

@@ -12,7 +12,7 @@ internal enum FaultGroup
     /// <summary>Network partitions, delay, packet loss and refused connections.</summary>
     Network,
 
-    /// <summary>Full, failing or slow disks.</summary>
+    /// <summary>Full, failing, slow or hung disks.</summary>
     Disks,
 
     /// <summary>CPU starvation.</summary>

@@ -128,6 +128,12 @@ internal enum FaultKind
     /// <summary>Every write and flush of a member's log is delayed.</summary>
     SlowDisk,
 
+    /// <summary>No write or flush of a voter's log returns, and that voter is promoted.</summary>
+    HungDisk,
+
+    /// <summary>The same hang, while a non-voting member that follows that voter is promoted.</summary>
+    HungDiskUnderReplica,
+
     /// <summary>The leader is limited to 5 % of a core.</summary>
     StarveLeader,
 
