@@ -43,6 +43,21 @@ public sealed class ProgressTrackerTests
         Assert.Equal(0, progress.LimitCommit(9));
     }
 
+    /// <summary>Beyond its match index, the follower's log may hold entries of another leader, which it would commit.</summary>
+    [Theory]
+    [InlineData(0, 9, 0)]
+    [InlineData(4, 9, 4)]
+    [InlineData(9, 7, 7)]
+    public void A_heartbeat_commits_only_what_the_follower_is_known_to_have(long matchIndex, long commitIndex, long expected)
+    {
+        var progress = Create(3);
+        progress.SetMatchIndex("b", matchIndex);
+
+        var (_, heartbeat) = progress.NextHeartbeat("b", commitIndex);
+
+        Assert.Equal(expected, heartbeat.CommitIndex);
+    }
+
     [Fact]
     public void A_single_member_is_its_own_majority() => Assert.Equal(9, Create(1).LimitCommit(9));
 
