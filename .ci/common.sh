@@ -103,6 +103,9 @@ record_tests() { record_results "${@:2}" --hangdump --hangdump-type Mini --hangd
 
 test_projects() { grep -l '"xunit.v3"' tests/*/*.csproj | cut -d / -f 2; }
 
+# The filter separates folders with backslashes, as the solution does.
+readme_test_projects() { sed -n 's|.*\\\(.*\)\.csproj.*|\1|p' tests/Quick.slnf; }
+
 # wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project.
 wine_run() {
   if [ "$(id -u)" -ne 0 ] && ! hash wine x86_64-w64-mingw32-gcc 2>/dev/null; then

@@ -35,7 +35,9 @@ internal static class ReleasedBuilds
     public static async Task<string> PackAsync(string commit, string version, IEnumerable<string> libraries)
     {
         var packages = Path.Combine(CheckoutOf(commit), "packages");
-        var projects = libraries.Select(library => $"src/{library}/{library}.csproj");
+
+        // Windows needs the spelling of the solution.
+        var projects = libraries.Select(library => $@"src\{library}\{library}.csproj");
         var filter = JsonSerializer.Serialize(new { solution = new { path = "Failover.sln", projects } });
         await BuildOnceAsync(commit, $"packed-{version}", filter, async checkout =>
         {

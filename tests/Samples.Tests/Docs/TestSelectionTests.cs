@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
@@ -16,7 +17,35 @@ public sealed partial class TestSelectionTests
 
         Assert.Contains($"--solution {Filter} ", command, StringComparison.Ordinal);
         Assert.Contains("--hangdump --hangdump-type Mini --hangdump-timeout 10m", command, StringComparison.Ordinal);
-        Assert.Contains(Filter, Read(".ci/run"), StringComparison.Ordinal);
+        Assert.Contains(Filter, Read(".ci/common.sh"), StringComparison.Ordinal);
+    }
+
+    /// <summary>On Windows, <c>dotnet test</c> and SDK 10.0.1xx do not convert the separators before they look a project up.</summary>
+    [Theory]
+    [InlineData(Filter)]
+    [InlineData("src/Packages.slnf")]
+    public void A_filter_spells_its_projects_as_the_solution_does(string filter)
+    {
+        Assert.Equal("../Failover.sln", (string?)JsonNode.Parse(Read(filter))!["solution"]!["path"]);
+        Assert.NotEmpty(ProjectsOf(filter));
+        Assert.All(ProjectsOf(filter), project => Assert.Contains($"\"{project}\"", Read("Failover.sln"), StringComparison.Ordinal));
+    }
+
+    /// <summary><c>.ci/run</c> would otherwise repeat these projects, and <c>.ci/long</c> would skip them on the newest .NET.</summary>
+    [Fact]
+    public async Task The_CI_scripts_read_the_projects_of_the_filter()
+    {
+        Requires.Linux("the CI scripts");
+        var start = new ProcessStartInfo("bash", ["-c", ". .ci/common.sh && readme_test_projects"])
+        {
+            WorkingDirectory = Repository.Root,
+            RedirectStandardOutput = true,
+        };
+
+        using var bash = Process.Start(start)!;
+        var output = await bash.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(ProjectsOf(Filter).Select(project => project.Split('\\')[1]), output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }
 
     [Theory]
@@ -25,8 +54,8 @@ public sealed partial class TestSelectionTests
     [InlineData("KubernetesClient")]
     public void The_filter_builds_no_project_that_references_a_large_package(string package)
     {
-        var built = JsonNode.Parse(Read(Filter))!["solution"]!["projects"]!.AsArray().GetValues<string>()
-            .SelectMany(project => WithReferences(Path.GetFullPath(project, Repository.Root)))
+        var built = ProjectsOf(Filter)
+            .SelectMany(project => WithReferences(Path.GetFullPath(project.Replace('\\', '/'), Repository.Root)))
             .ToHashSet();
 
         Assert.Contains(Path.GetFullPath("samples/TaskDispatch/TaskDispatch.csproj", Repository.Root), built);
@@ -70,6 +99,9 @@ public sealed partial class TestSelectionTests
     }
 
     private static string Read(string path) => File.ReadAllText(Path.GetFullPath(path, Repository.Root));
+
+    private static string[] ProjectsOf(string filter) =>
+        [.. JsonNode.Parse(Read(filter))!["solution"]!["projects"]!.AsArray().GetValues<string>()];
 
     private static string[] TestFiles(string pattern) =>
         Directory.GetFiles(Path.Combine(Repository.Root, "tests"), pattern, SearchOption.AllDirectories);
