@@ -14,9 +14,10 @@ internal sealed class ChangeOptions
         Reason = Parsers.Sentence("--reason", $"The reason to record in the audit trail.{Describe(reasonRule)}", CommandLimits.Reason);
         command.Options.Add(Reason);
         command.Options.Add(DryRun);
-        if (confirms)
+        command.Options.Add(Yes);
+        if (!confirms)
         {
-            command.Options.Add(Yes);
+            Yes.Description = "Has no effect, because this command does not prompt.";
         }
     }
 

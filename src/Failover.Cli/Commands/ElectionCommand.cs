@@ -13,7 +13,6 @@ internal abstract class ElectionCommand : ClusterCommand
         if (!confirms)
         {
             Change.Yes.Description = "Skip the confirmation prompt for several elections.";
-            Options.Add(Change.Yes);
         }
     }
 

@@ -22,6 +22,7 @@ public sealed class MutatingCommandTests
     [InlineData("drill dispatcher --target n3 --yes", "elections/dispatcher/drill", """{"target":"n3"}""")]
     [InlineData("drain n1 --reason kernel --yes", "members/n1/drain", """{"reason":"kernel"}""")]
     [InlineData("undrain n1 --reason done", "members/n1/undrain", """{"reason":"done"}""")]
+    [InlineData("undrain n1 --reason done --yes", "members/n1/undrain", """{"reason":"done"}""")]
     [InlineData("members add n4 --reason five --yes", "members/n4/add", """{"reason":"five"}""")]
     [InlineData("members add n4 --address shop4:7101 --reason five --yes", "members/n4/add", """{"address":"shop4:7101","reason":"five"}""")]
     [InlineData("members remove N3 --reason three --yes", "members/n3/remove", """{"reason":"three"}""")]
