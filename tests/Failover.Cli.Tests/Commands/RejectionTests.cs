@@ -163,9 +163,10 @@ public sealed class RejectionTests
     }
 
     [Theory]
-    [InlineData(2, "failover policy reset orders0,orders1 --reason TEXT", false)]
-    [InlineData(11, "failover policy reset --state vacant --reason TEXT", true)]
-    public async Task Policy_set_names_a_reset_of_only_the_changed_elections_and_what_it_discards(int count, string reset, bool mayExpire)
+    [InlineData(2, "orders0,orders1", "'orders0,orders1'", false)]
+    [InlineData(11, "--state vacant", "--state vacant", true)]
+    public async Task Policy_set_names_a_reset_of_only_the_changed_elections_and_what_it_discards(
+        int count, string selection, string selectionOnWindows, bool mayExpire)
     {
         var election = Rejected with { IsPolicySetByOperator = true };
         var led = election with { Name = "payroll", Leader = FakeCluster.Led("n2", 5).Leader, PassedOver = [] };
@@ -177,6 +178,7 @@ public sealed class RejectionTests
 
         Assert.Equal(1, await tool.RunAsync("policy", "set", "--state", "vacant", "--approvals", "1", "--reason", "n1 is lost"));
 
+        var reset = $"failover policy reset {(OperatingSystem.IsWindows() ? selectionOnWindows : selection)} --reason TEXT";
         Assert.Contains(reset, tool.Out.Text, StringComparison.Ordinal);
         Assert.Equal(mayExpire, tool.Out.Text.Contains("'--state vacant' no longer selects these elections", StringComparison.Ordinal));
         Assert.Contains("That also discards an operator's earlier override.", tool.Out.Text, StringComparison.Ordinal);

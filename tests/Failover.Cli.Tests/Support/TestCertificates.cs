@@ -7,6 +7,8 @@ namespace Failover.Cli.Tests.Support;
 /// <summary>An authority, a server's certificate for this machine and a client's, made for one test and left in one folder.</summary>
 internal sealed class TestCertificates : IDisposable
 {
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+
     private static readonly DateTimeOffset From = TimeProvider.System.GetUtcNow().AddDays(-1);
 
     private readonly TempDirectory _directory = new();
@@ -19,6 +21,9 @@ internal sealed class TestCertificates : IDisposable
             var names = new SubjectAlternativeNameBuilder();
             names.AddIpAddress(IPAddress.Loopback);
             request.CertificateExtensions.Add(names.Build());
+
+            // macOS rejects a server's certificate without this usage.
+            request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
         });
         using var client = Issue(authority, "CN=alice", _ => { });
         File.WriteAllText(AuthorityFile, authority.ExportCertificatePem());

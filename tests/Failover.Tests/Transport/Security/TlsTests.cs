@@ -212,8 +212,9 @@ public sealed class TlsTests
 
     /// <summary>Corporate CAs include the URL of their own certificate.</summary>
     [Fact]
-    public async Task URLs_in_a_certificate_are_never_fetched()
+    public async Task On_Linux_URLs_in_a_certificate_are_never_fetched()
     {
+        Requires.Linux("a chain builder that never downloads certificates");
         using var publisher = new TcpListener(IPAddress.Loopback, 0);
         publisher.Start();
         var authority = new TestAuthority { PublishedAt = new Uri($"http://{publisher.LocalEndpoint}/ca.crt") };
