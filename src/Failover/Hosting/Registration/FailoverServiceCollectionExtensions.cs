@@ -31,7 +31,7 @@ public static class FailoverServiceCollectionExtensions
     ///     .AddElection("orders", election => election.Priority = 10)
     ///     .AddLeaderService&lt;OrderDispatcher&gt;("orders")
     ///     .AddLeadershipHandler&lt;OrderAudit&gt;("orders")
-    ///     .UseHealthChecks("ready");
+    ///     .UseHealthChecks("can-lead");
     /// </code>
     /// </example>
     public static IFailoverBuilder AddFailover(this IServiceCollection services, IConfiguration configuration)
