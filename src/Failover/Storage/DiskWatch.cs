@@ -15,6 +15,9 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     /// <summary>The write timeout, slightly less than the interval between checks.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(0.9);
 
+    /// <summary>A probe that took longer spanned a hang, and must not delay the reaction to the next one.</summary>
+    private static readonly TimeSpan MaxSlowFlush = TimeSpan.FromSeconds(10);
+
     private static readonly TimeSpan DisposalTimeout = TimeSpan.FromSeconds(1);
 
     private string _disk = Volume.Describe(directory);
@@ -35,8 +38,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     public FlushTimer Flushes { get; init; } = new(TimeProvider.System);
 
     /// <summary>
-    /// How long the latest probe took to complete if that exceeded the write timeout, and otherwise zero. It distinguishes a slow disk
-    /// from one that hangs. Thread-safe.
+    /// How long the latest completed probe took if the disk is slow. Zero if the disk is fast, or hangs after it was fast. Thread-safe.
     /// </summary>
     public TimeSpan SlowFlush => new(Volatile.Read(ref _slowFlushTicks));
 
@@ -169,7 +171,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         finally
         {
             var duration = timeProvider.GetElapsedTime(began);
-            Volatile.Write(ref _slowFlushTicks, duration >= WriteTimeout ? duration.Ticks : 0);
+            Volatile.Write(ref _slowFlushTicks, duration >= WriteTimeout && duration < MaxSlowFlush ? duration.Ticks : 0);
         }
     }
 

@@ -79,7 +79,11 @@ public sealed class DiskWatchTests : IDisposable
         }
 
         Assert.Equal(TimeSpan.Zero, watch.SlowFlush);
+
+        // The probe's duration is that of the hang. Disposal waits for it.
         ends.Set();
+        await watch.DisposeAsync();
+        Assert.Equal(TimeSpan.Zero, watch.SlowFlush);
     }
 
     [Fact]
