@@ -68,7 +68,7 @@ internal sealed class SelectorOptions
     {
         if (NameOf(call) is { } name && await call.FindElectionAsync(name, cancellationToken) is { } election)
         {
-            return SelectOne(call, election);
+            return SelectOne(call, await PreferConnectedAsync(call, election, cancellationToken));
         }
 
         return await SelectAsync(call, await call.GetCurrentStatusAsync(Limit(call, scope), cancellationToken), cancellationToken);
@@ -103,6 +103,18 @@ internal sealed class SelectorOptions
         // The status may lack the election's details, and an earlier release marks only the status with the outage.
         var election = await call.GetElectionAsync(found.Name, cancellationToken);
         return SelectOne(call, election with { Outage = election.Outage ?? found.Outage });
+    }
+
+    /// <summary>Reads the election again if the member that returned it is disconnected, and another one is connected.</summary>
+    private static async Task<ElectionStatus> PreferConnectedAsync(Call call, ElectionStatus election, CancellationToken cancellationToken)
+    {
+        if (election.Outage is null || call.Client.ServerCount == 1)
+        {
+            return election;
+        }
+
+        var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
+        return status.HasSession ? await call.GetElectionAsync(election.Name, cancellationToken) : election;
     }
 
     private static Selection.One SelectOne(Call call, ElectionStatus election)

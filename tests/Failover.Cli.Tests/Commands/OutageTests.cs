@@ -79,4 +79,17 @@ public sealed class OutageTests
 
         Assert.StartsWith("dispatcher: n3#4 leads in term 6", tool.Out.Text, StringComparison.Ordinal);
     }
+
+    /// <summary>A voter whose disk hangs still responds, but has not applied the entry that opened the request.</summary>
+    [Fact]
+    public async Task An_approval_finds_the_request_at_a_connected_member()
+    {
+        await using var stale = await FakeMember.StartAsync(
+            new FakeCluster { HasSession = false, Election = FakeCluster.Led("n1", 5) with { Outage = Outage } });
+        await using var connected = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
+        connected.Always("POST elections/dispatcher/approve", Reply.Done());
+        var tool = new Tool(stale, connected);
+
+        Assert.Equal(0, await tool.RunAsync("approve", "dispatcher", "--yes"));
+    }
 }
