@@ -85,8 +85,8 @@ export class Connection {
       this.#warn(status.outage, false);
     } else if (status && !status.hasSession) {
       this.#line.className = 'connection warn';
-      update(this.#text, `${status.member} is partitioned`);
-      this.#warn(`${status.member} has no valid lease: it is partitioned from the voters, or a coordinator is being elected. This page may be out of date.`, false);
+      update(this.#text, `${status.member} has no session`);
+      this.#warn(`${status.member} has no valid lease: it is partitioned from the voters, its disk hangs, or a coordinator is being elected. This page may be out of date.`, false);
     } else if (status) {
       this.#line.className = 'connection good';
       update(this.#text, `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`);
