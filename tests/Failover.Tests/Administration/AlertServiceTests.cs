@@ -112,7 +112,8 @@ public sealed class AlertServiceTests : IAsyncDisposable
         SetSession(false);
 
         var alert = await AssertSentOnlyAfterAsync(seconds: 30, Alert.NoMajority);
-        Assert.Matches(@"has had no session in cluster \S+ for at least 30 s, and its disk \(.+\) has not finished a write for 42 s\.", alert.Text);
+        Assert.Matches(
+            @"has had no session in cluster \S+ for at least 30 s, and its disk \(.+\) has not finished a write for 42 s\.", alert.Text);
     }
 
     [Fact]

@@ -45,7 +45,8 @@ public sealed partial class TestSelectionTests
         using var bash = Process.Start(start)!;
         var output = await bash.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal(ProjectsOf(Filter).Select(project => project.Split('\\')[1]), output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        var names = ProjectsOf(Filter).Select(project => project.Split('\\')[1]);
+        Assert.Equal(names, output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
     }
 
     [Theory]
