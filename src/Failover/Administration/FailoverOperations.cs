@@ -129,7 +129,17 @@ internal sealed class FailoverOperations(
         var callersLeadership = EndsLeadershipOfCaller(command) ? LeaderServiceRunner.CurrentLeadership!.Token : CancellationToken.None;
         using var timeout = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token, callersLeadership);
-        var reply = await driver.ExecuteAsync(command, linked.Token).ConfigureAwait(false);
+        CommandReply reply;
+        try
+        {
+            reply = await driver.ExecuteAsync(command, linked.Token).ConfigureAwait(false);
+        }
+        catch (FailoverException) when (!driver.HasStarted)
+        {
+            // The start has failed, or was cancelled, since the check above.
+            return Unavailable(command, NotRunning);
+        }
+
         if (reply.Result is { } result)
         {
             return result;

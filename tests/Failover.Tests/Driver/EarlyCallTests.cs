@@ -48,6 +48,23 @@ public sealed class EarlyCallTests
     }
 
     [Fact]
+    public async Task A_command_is_unavailable_if_the_start_is_cancelled_while_it_is_submitted()
+    {
+        await using var harness = Harness.Create(_ => { });
+        harness.Driver.OnExecute = () =>
+        {
+            harness.Driver.HasStarted = false;
+            throw new FailoverException("Failover has not started yet.");
+        };
+        var command = new OperatorCommand.ResumeElection("orders", new OperatorNote("ann", null, "key"));
+
+        var result = await harness.Services.GetRequiredService<IFailoverOperations>().ExecuteAsync(command, Cancellation).SoonAsync();
+
+        Assert.Equal(OperatorOutcome.Unavailable, result.Outcome);
+        Assert.False(harness.Driver.HasStarted);
+    }
+
+    [Fact]
     public async Task A_second_start_of_the_host_is_rejected_and_leaves_the_member_running()
     {
         await using var cluster = new TestCluster(1, failover => failover.AddElection("orders"));

@@ -16,7 +16,9 @@ internal sealed class RecordingDriver : IMemberDriver
 
     public Action<string, long> Resigning { get; set; } = (_, _) => { };
 
-    public bool HasStarted => true;
+    public bool HasStarted { get; set; } = true;
+
+    public Func<Task<CommandReply>> OnExecute { get; set; } = () => throw new InvalidOperationException("not expected");
 
     public bool IsHealthy { get; set; } = true;
 
@@ -51,7 +53,7 @@ internal sealed class RecordingDriver : IMemberDriver
 
     public Task<bool> ConfirmAsync(string election, long term, CancellationToken cancellationToken) => Confirm(term, cancellationToken);
 
-    public Task<CommandReply> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken) => throw new InvalidOperationException("not expected");
+    public Task<CommandReply> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken) => OnExecute();
 
     public Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken) => throw new InvalidOperationException("not expected");
 
