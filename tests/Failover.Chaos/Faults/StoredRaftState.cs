@@ -21,7 +21,7 @@ internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowle
     /// <summary>Reads a directory, which must not be in use.</summary>
     public static StoredRaftState Read(string directory)
     {
-        // Not raft/state, which is only a copy for earlier releases.
+        // Not raft/state, which only the first two 0.1 releases used.
         var hardState = File.ReadAllBytes(Path.Combine(directory, "promise"));
         var checkpoint = File.ReadAllBytes(Path.Combine(directory, "raft", "checkpoint"));
         var progress = File.ReadAllBytes(Path.Combine(directory, "progress"));

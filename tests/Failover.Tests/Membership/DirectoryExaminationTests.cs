@@ -64,7 +64,6 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     [Theory]
     [InlineData("member", Damage.Halved)]
     [InlineData("progress", Damage.Deleted)]
-    [InlineData("raft/state", Damage.Emptied)]
     [InlineData("raft/checkpoint", Damage.Halved)]
     [InlineData("raft/data/0", Damage.Emptied)]
     public async Task Corruption_is_reported_with_its_location(string file, Damage damage)
@@ -80,6 +79,20 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         Assert.Contains(found.File!, found.Problem, StringComparison.Ordinal);
         Assert.DoesNotContain("failover-doctor-", found.Problem, StringComparison.Ordinal);
         Assert.Equal(before, DirectoryDigest.Of(_root));
+    }
+
+    /// <summary>This release has no <c>promise</c>, so <c>raft/state</c> was its only record of the vote.</summary>
+    [Fact]
+    public async Task A_lost_vote_of_the_first_releases_is_reported_with_both_files_that_could_hold_it()
+    {
+        _root = await StoredFormatTests.ExtractAsync("79e273c");
+        DataDirectoryTests.Apply(Damage.Emptied, Path.Combine(First, "raft", "state"));
+
+        var found = await ExamineAsync(First);
+
+        Assert.Equal(DirectoryCondition.Unfit, found.Condition);
+        Assert.Contains(Path.Combine(First, "promise"), found.Problem, StringComparison.Ordinal);
+        Assert.Contains(Path.Combine(First, "raft", "state"), found.Problem, StringComparison.Ordinal);
     }
 
     [Fact]
