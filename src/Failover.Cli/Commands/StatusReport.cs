@@ -8,7 +8,6 @@ internal sealed record StatusReport(ClusterStatus Status, StatusSummary Summary)
     {
         var (status, summary) = await call.GetFromConnectedAsync<SummarizedStatus>(
             scope with { Summary = showsAll ? SummaryScope.All : SummaryScope.Worst }, response => response.Status, cancellationToken);
-        status = status.WithOutageMarked();
         return new StatusReport(status, summary ?? StatusSummary.Of(status, scope.Selector, showsAll, cancellationToken));
     }
 }

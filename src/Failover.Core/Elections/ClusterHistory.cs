@@ -7,8 +7,8 @@ namespace Failover.Elections;
 
 /// <summary>Identifies one history of a cluster: a bootstrap starts the first, and each recovery branches off another.</summary>
 /// <remarks>
-/// <see cref="ClusterState.Origin"/> stores the whole ancestry as a path, <c>bootstrap/floor-id/floor-id</c>. Earlier releases treat the
-/// origin as an opaque string, so the ancestry survives their snapshots. This value is its fixed-size digest, which fits a handshake.
+/// <see cref="ClusterState.Origin"/> stores the whole ancestry as a path, <c>bootstrap/floor-id/floor-id</c>. Stored snapshots hold the
+/// origin as one string in every format. This value is its fixed-size digest, which fits a handshake.
 /// </remarks>
 /// <param name="Root">A hash of the bootstrap's id. Histories are related if they share it.</param>
 /// <param name="Floor">The term floor of the latest recovery, or 0 if the origin records none.</param>

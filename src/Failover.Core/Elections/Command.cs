@@ -41,7 +41,7 @@ namespace Failover.Elections;
 [JsonDerivedType(typeof(Refuse), "refuse")]
 [JsonDerivedType(typeof(ChangeVoters), "voters")]
 [JsonDerivedType(typeof(SettleVoters), "settle")]
-[JsonDerivedType(typeof(RaiseFormat), "newer-data-format-requires-upgrade")] // An earlier release quotes this in its error.
+[JsonDerivedType(typeof(RaiseFormat), "newer-data-format-requires-upgrade")] // Stored logs contain this name.
 [JsonDerivedType(typeof(Remove), "remove")]
 [JsonDerivedType(typeof(LeaveElections), "leave")]
 [JsonDerivedType(typeof(Retire), "retire")]

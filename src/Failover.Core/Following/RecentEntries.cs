@@ -97,9 +97,7 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
         return new StateUpdate { Origin = _state.Origin, Index = _state.Index, Entries = [.. missing] };
     }
 
-    /// <summary>
-    /// A follower of release 0.1 accepts any snapshot, so it must not be offered one from a history that a recovery has replaced.
-    /// </summary>
+    /// <summary>A follower must not be offered a snapshot from a history that a recovery has replaced.</summary>
     private static bool IsLaterHistory(string? origin, string other) =>
         (ClusterHistory.Of(origin), ClusterHistory.Of(other)) is ({ } history, { } replaced) && history.Supersedes(replaced);
 }

@@ -8,7 +8,7 @@ namespace Failover.Following;
 /// <param name="PatienceMs">The maximum time to wait for a response, which may be empty.</param>
 internal sealed record StateQuery(string? Origin, long Index, int PatienceMs)
 {
-    /// <summary>From a coordinator to a member that is about to become a voter; otherwise null. Earlier releases ignore it.</summary>
+    /// <summary>From a coordinator to a member that is about to become a voter; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReachabilityCheck? Check { get; init; }
 }

@@ -33,11 +33,11 @@ internal sealed record StateUpdate
     /// <summary>A human-readable explanation of why the cluster cannot make decisions, or null.</summary>
     public string? Outage { get; init; }
 
-    /// <summary>The voters that do not respond, if that is the cause of the outage. Earlier releases omit and ignore it.</summary>
+    /// <summary>The voters that do not respond, if that is the cause of the outage.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? UnreachableVoters { get; init; }
 
-    /// <summary>The voters to which each voter reports no link, or null. Earlier releases omit and ignore it.</summary>
+    /// <summary>The voters to which each voter reports no link, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, IReadOnlyList<string>>? MissingLinks { get; init; }
 

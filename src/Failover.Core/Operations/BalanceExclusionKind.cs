@@ -3,7 +3,7 @@ namespace Failover.Operations;
 /// <summary>Why an election is excluded from balancing.</summary>
 public enum BalanceExclusionKind
 {
-    /// <summary>Only the text gives the reason, as for a recent service failure or in a report from an earlier release.</summary>
+    /// <summary>Only the text gives the reason, as for a recent service failure.</summary>
     Unknown = 0,
 
     /// <summary>Promotions are paused.</summary>

@@ -29,7 +29,7 @@ public sealed record BalanceReport
 
     /// <summary>
     /// The digest of what an approval covers: each single election and partition with its term, policy and successor, and the
-    /// <see cref="Groups"/>. Null if nothing is being approved, or if the report comes from a member of an earlier release.
+    /// <see cref="Groups"/>. Null if nothing is being approved.
     /// </summary>
     public string? Plan { get; init; }
 

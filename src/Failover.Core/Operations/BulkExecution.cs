@@ -4,8 +4,7 @@ using System.Text;
 namespace Failover.Operations;
 
 /// <summary>
-/// Executes one ordinary command per election. They are submitted concurrently, so that a coordinator of any release writes them in a few
-/// log entries.
+/// Executes one ordinary command per election. They are submitted concurrently, so that the coordinator writes them in a few log entries.
 /// </summary>
 internal static class BulkExecution
 {

@@ -35,8 +35,7 @@ public sealed record ClusterStatus
 
     /// <summary>
     /// The revision of the voter set that the responding member uses: 1 for the configured set, incremented by each membership change. A
-    /// member that reports a lower revision than the others has not yet received the latest change. Members that run an earlier release
-    /// report 0.
+    /// member that reports a lower revision than the others has not yet received the latest change.
     /// </summary>
     public long MembersRevision { get; init; }
 

@@ -45,8 +45,8 @@ public sealed record Evidence
     public IReadOnlyList<TermRecord> RecentPromotions { get; init => field = value ?? []; } = [];
 
     /// <summary>
-    /// The approvals of the request's earlier revisions, which no longer count, and why; at most five. Null if there are none, or if a
-    /// coordinator of an earlier release revised the request. For display only, and not part of the evidence's hash.
+    /// The approvals of the request's earlier revisions, which no longer count, and why; at most five. Null if there are none, or if an
+    /// earlier release stored the request. For display only, and not part of the evidence's hash.
     /// </summary>
     [System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<LapsedApproval>? VoidedApprovals { get; init; }

@@ -40,6 +40,6 @@ public sealed record Explanation
     /// <summary>The members whose thread pools are starved, or null. Used to plan a balance, and not serialized.</summary>
     internal IReadOnlyList<string>? StarvedMembers { get; init; }
 
-    /// <summary>The starved members whose pools make no progress. Null if no member is starved, and from an earlier release.</summary>
+    /// <summary>The starved members whose pools make no progress. Null if no member is starved.</summary>
     internal IReadOnlyList<string>? StalledMembers { get; init; }
 }

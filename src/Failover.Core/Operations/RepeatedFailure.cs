@@ -18,7 +18,7 @@ public sealed record RepeatedFailure
     /// <summary>The term that the failure ended.</summary>
     public required long Term { get; init; }
 
-    /// <summary>When that term ended, by the coordinator's wall clock. Null from a member of release 1.7 or earlier.</summary>
+    /// <summary>When that term ended, by the coordinator's wall clock.</summary>
     public DateTimeOffset? At { get; init; }
 
     /// <summary>

@@ -3,7 +3,7 @@ namespace Failover.Raft;
 /// <summary>The response to a Raft request. The verdict's numeric values are part of the wire format.</summary>
 /// <remarks>
 /// Only a candidate can receive a Raft term that is lower than its request's. <c>LastIndex</c> is the responder's last entry, if its log
-/// did not match. For a denied vote it holds the reason, which earlier releases leave at 0 and ignore.
+/// did not match. For a denied vote it holds the reason.
 /// </remarks>
 internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0)
 {

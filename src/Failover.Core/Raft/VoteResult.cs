@@ -5,7 +5,7 @@ internal enum VoteResult
 {
     Granted = -1,
 
-    /// <summary>Denied without a reason, as by an earlier release.</summary>
+    /// <summary>Denied without a reason.</summary>
     Denied = 0,
 
     /// <summary>The voter has recently received a message from a coordinator, or is one.</summary>

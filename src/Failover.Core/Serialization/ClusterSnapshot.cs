@@ -28,8 +28,8 @@ internal sealed record ClusterSnapshot
     public required ImmutableArray<AuditRecord> Audit { get; init; }
 
     /// <summary>
-    /// Operators' records that are older than all of <see cref="Audit"/>; null if there are none. Earlier releases skip this property,
-    /// which is safe because no rule reads it, so it needs no new format.
+    /// Operators' records that are older than all of <see cref="Audit"/>; null if there are none. Snapshots of earlier releases lack
+    /// it, so no rule may read it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<AuditRecord>? EarlierDecisions { get; init; }

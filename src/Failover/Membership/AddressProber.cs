@@ -90,8 +90,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     }
 
     /// <summary>
-    /// For a future voter that has not run the check, as an earlier release does not: the voters that this member cannot reach. Behind NAT
-    /// that may include this member itself, so it is enough that the other's session uses the same address.
+    /// For a future voter that has not responded to the check: the voters that this member cannot reach. Behind NAT that may include this
+    /// member itself, so it is enough that the other's session uses the same address.
     /// </summary>
     private string[] FindUnconfirmed(
         CoordinatorOutput.ProbeAddresses request, Dictionary<string, AddressFinding> findings, StateUpdate? response) =>

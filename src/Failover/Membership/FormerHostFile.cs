@@ -4,8 +4,8 @@ using Failover.Storage;
 namespace Failover.Membership;
 
 /// <summary>
-/// Persists <see cref="VoterConfiguration.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier
-/// releases ignore the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
+/// Persists <see cref="VoterConfiguration.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Losing it
+/// affects only certificates without the cluster's URI, so a failure never stops the member.
 /// </summary>
 internal sealed class FormerHostFile(string directory, CurrentVoters voters)
 {

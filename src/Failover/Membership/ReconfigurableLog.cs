@@ -257,7 +257,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     /// <summary>
     /// Returns the voter set without this member at the end of its closed log, or null. The removal is not recorded if the member ended
-    /// before it applied that entry, or ran an earlier release.
+    /// before it applied that entry, or if an earlier release wrote the directory.
     /// </summary>
     private async Task<VoterList?> FindLoggedRemovalAsync(long generation)
     {

@@ -2,9 +2,7 @@ using Failover.Transport;
 
 namespace Failover.Storage;
 
-/// <summary>
-/// The files of a data directory that concern recoveries. Releases before 1.0 know only <c>recover</c>, and ignore the others.
-/// </summary>
+/// <summary>The files of a data directory that concern recoveries.</summary>
 internal sealed class RecoveryStore(string path)
 {
     private readonly DirectoryFiles _files = new(path);

@@ -7,13 +7,11 @@ namespace Failover.Storage;
 
 /// <summary>
 /// Stores a voter's current voter set, and locates its log. The first set, from the settings, keeps its log in the data directory itself,
-/// as in all earlier releases. Each later set has its own folder (docs/design/membership.md).
+/// which is data format 1. Each later set has its own folder (docs/design/membership.md).
 /// </summary>
 internal sealed class VoterStore(string path, string clusterId, string self) : IDisposable
 {
-    /// <summary>
-    /// Stored in place of a peer's name, so that an earlier release rejects the directory and shows this text as the reason.
-    /// </summary>
+    /// <summary>Stored in place of a peer's name, so that the first voter set's log is rejected if <c>voters</c> is lost.</summary>
     private const string LaterVoterSet = "the list of members that was changed since";
 
     private readonly DirectoryFiles _files = new(path);
@@ -200,7 +198,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     private DirectoryFiles FilesOf(long generation) =>
         generation == VoterList.First ? _files : new DirectoryFiles(_files.LogOf(generation));
 
-    /// <summary>Deletes the files of earlier voter sets, and prevents an earlier release from voting in the first set again.</summary>
+    /// <summary>Deletes the files of earlier voter sets, and prevents this member from voting in the first set again.</summary>
     private void Retire(long generation)
     {
         if (ReadRecord(_files) is { OutdatedBy: null } record)

@@ -19,7 +19,7 @@ internal sealed record SetSummary
     /// <summary>Whether the policies differ in their name or in any setting, as after a key has joined a group with an override.</summary>
     public required bool PoliciesDiffer { get; init; }
 
-    /// <summary>The number of elections that keep losing their leader. An earlier release omits it.</summary>
+    /// <summary>The number of elections that keep losing their leader.</summary>
     public int LosingLeaders { get; init; }
 
     public static SetSummary Of(IReadOnlyList<ElectionStatus> elections)

@@ -6,17 +6,9 @@ namespace Failover.Shared;
 /// </summary>
 internal static class RecordedTexts
 {
-    /// <summary>
-    /// Texts that the current code no longer writes. Members of earlier releases still send them, and stored records contain them, because
-    /// the audit trail records rejections and reasons.
-    /// </summary>
+    /// <summary>Texts that the current code no longer writes. Stored audit records contain them as rejections and reasons.</summary>
     private static readonly TextTemplate[] OfEarlierReleases =
     [
-        // Dry runs, which are sent but never stored.
-        new("would be done: ~", "would be done: {0}"),
-        new("the voters are unchanged: ~", "the voter set is unchanged: {0}"),
-        new("@ starts with a new data directory; ~", "{0} starts with a new data directory; {1}"),
-
         // Texts that wrap others.
         new("force needs a reason: @ should not lead @: ~", "force needs a reason: {0} is not eligible to lead {1}: {2}"),
         new("@ cannot lead @: ~", "{0} cannot lead {1}: {2}"),

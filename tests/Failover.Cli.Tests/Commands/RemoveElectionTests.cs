@@ -5,12 +5,12 @@ namespace Failover.Cli.Tests.Commands;
 public sealed class RemoveElectionTests
 {
     private const string Route = "POST elections/dispatcher/remove";
-    private const string Outlook = "dispatcher is removed; this begins data format 3";
+    private const string Outlook = "dispatcher is removed";
 
     [Theory]
     [InlineData("y", 0, 2)]
     [InlineData("n", 1, 1)]
-    public async Task The_warning_precedes_the_prompt(string answer, int code, int requests)
+    public async Task The_outlook_precedes_the_prompt(string answer, int code, int requests)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always(Route, context => Reply.Done($"would be done: {Outlook}")(context));

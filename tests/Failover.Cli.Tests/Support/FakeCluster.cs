@@ -40,7 +40,7 @@ internal sealed class FakeCluster
 
     public DateTimeOffset? CertificateExpires { get; init; }
 
-    public ClusterStatus Status => new()
+    public ClusterStatus Status => new ClusterStatus
     {
         ClusterId = "shop",
         Member = Self,
@@ -56,7 +56,7 @@ internal sealed class FakeCluster
         AuditCount = _audit.Count,
         AuditHead = _audit.Head,
         CertificateExpires = CertificateExpires,
-    };
+    }.WithOutageMarked();
 
     public IReadOnlyList<PromotionRequest> Requests => Election.Request is { } request ? [request] : [];
 

@@ -12,8 +12,8 @@ public sealed class DisplayTextTests
     [InlineData("n2 cannot lead e: it reports itself unfit: it said goodbye", "n2 cannot lead e: it is unhealthy: it said goodbye")]
     [InlineData("n4 got a vote; n1, n4 vote, and neither may fail", "n4 became a voter; the voters are n1, n4, and neither may fail")]
     [InlineData(
-        "would be done: n1, n2, n3 vote, and 1 of 3 may fail; now n1 alone votes, and must not fail",
-        "would be done: the voters are n1, n2, n3, and 1 of 3 may fail; now n1 is the only voter, and must not fail")]
+        "n1, n2, n3 vote, and 1 of 3 may fail; now n1 alone votes, and must not fail",
+        "the voters are n1, n2, n3, and 1 of 3 may fail; now n1 is the only voter, and must not fail")]
     [InlineData(
         "no other candidate of e is eligible: b: it has no session; c: it does not hear the coordinator",
         "no other candidate of e is eligible: b: it has no session; c: it receives no messages from the coordinator")]

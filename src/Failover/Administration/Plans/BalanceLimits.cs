@@ -27,7 +27,7 @@ internal sealed class BalanceLimits
 
     public IEnumerable<SkippedMember> SkippedMembers => _skipped.OrderBy(skipped => skipped.Member, StringComparer.Ordinal);
 
-    /// <summary>The exclusion has no kind, because the CLI of an earlier release cannot read a report with a new one.</summary>
+    /// <summary>The exclusion has no kind, because the CLI of 1.11 cannot read a report with a new one.</summary>
     public IEnumerable<BalanceExclusion> Exclusions =>
         _unproven.Count == 0 ? [] : [new BalanceExclusion("the previous leader's service failed recently", _unproven)];
 

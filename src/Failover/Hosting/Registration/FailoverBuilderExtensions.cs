@@ -90,8 +90,7 @@ public static class FailoverBuilderExtensions
     /// leader services and handlers that are added under the group's name apply to each of its elections.
     /// </summary>
     /// <remarks>
-    /// A leader service receives its <see cref="ElectionKey"/> through constructor injection. Every member of the cluster must run a
-    /// release that supports election groups.
+    /// A leader service receives its <see cref="ElectionKey"/> through constructor injection.
     /// </remarks>
     /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
     /// <param name="name">The group's name: 1 to 32 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>.</param>
@@ -155,7 +154,7 @@ public static class FailoverBuilderExtensions
     /// </summary>
     /// <remarks>
     /// Each partition has its own election, such as <c>orders.3</c>. The first member commits the count to the log, and a member with
-    /// another count leads no partition. Every member of the cluster must run a release that supports partition sets.
+    /// another count leads no partition.
     /// </remarks>
     /// <typeparam name="TService">The type of the leader service, which is resolved from a new scope for each leadership.</typeparam>
     /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
