@@ -33,6 +33,8 @@ internal sealed class ProgressCounter
 
         public override CancellationToken Token => inner.Token;
 
+        public override ILeaderElection GetLeaderElection() => inner.GetLeaderElection();
+
         public override void ReportProgress() => Interlocked.Increment(ref counter._reports);
     }
 }

@@ -68,5 +68,5 @@ public interface IElectionGroups
     IReadOnlyList<ICandidacy> GetJoined(string group);
 
     /// <summary>Returns the groups whose key source this process has not yet read successfully, ordered by name.</summary>
-    IReadOnlyList<string> GetUnreadGroups() => [];
+    IReadOnlyList<string> GetUnreadGroups();
 }

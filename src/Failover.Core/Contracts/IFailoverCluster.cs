@@ -17,20 +17,19 @@ public interface IFailoverCluster
     /// The list reflects the log entries that this member has applied, so it stops changing while this member cannot reach a majority. A
     /// member that is missing from it may still be running.
     /// </remarks>
-    IReadOnlyList<LiveMember> Members => [];
+    IReadOnlyList<LiveMember> Members { get; }
 
     /// <summary>
     /// Streams <see cref="Members"/>: first the current list, then the new list after each change. A slow reader skips to the latest list.
     /// The stream ends when this member has left the cluster.
     /// </summary>
     /// <param name="cancellationToken">Cancels the stream.</param>
-    IAsyncEnumerable<IReadOnlyList<LiveMember>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
-        new[] { Members }.ToAsyncEnumerable();
+    IAsyncEnumerable<IReadOnlyList<LiveMember>> WatchMembersAsync(CancellationToken cancellationToken = default);
 
     /// <summary>
     /// Returns a partition set with the count that is committed to the log, or null if this member knows no such set yet. This member does
     /// not have to run the set's service.
     /// </summary>
     /// <param name="name">The name of the set, which is case-sensitive.</param>
-    PartitionSet? FindPartitionSet(string name) => null;
+    PartitionSet? FindPartitionSet(string name);
 }

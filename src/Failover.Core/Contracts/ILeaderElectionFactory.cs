@@ -15,5 +15,5 @@ public interface ILeaderElectionFactory
 
     /// <summary>Returns the election with the specified name, or null if this host has neither registered nor joined it.</summary>
     /// <param name="name">The election's name.</param>
-    ILeaderElection? Find(string name) => Names.Contains(name) ? Get(name) : null;
+    ILeaderElection? Find(string name);
 }

@@ -13,16 +13,16 @@ public interface IFailoverOperations
     /// A human-readable explanation of why this member's view of the cluster may be out of date; null while the member has a valid lease.
     /// While it is set, a reported leader is only the last known one.
     /// </summary>
-    string? Outage => Status is { HasSession: false } status ? OutageText.Of(status.Member, status.Outage) : null;
+    string? Outage { get; }
 
     /// <summary>
     /// The message of the fatal error that stopped this member, which only a restart of the process resolves; otherwise null.
     /// </summary>
-    string? Failure => null;
+    string? Failure { get; }
 
     /// <summary>Returns this member's view of one election, or null if it does not exist. Other elections are not read.</summary>
     /// <param name="name">The exact name of the election.</param>
-    ElectionStatus? FindElection(string name) => Status.Elections.FirstOrDefault(election => election.Name == name);
+    ElectionStatus? FindElection(string name);
 
     /// <summary>
     /// Streams the cluster's state: first the current state, then the latest after each change. A slow reader skips intermediate states.
@@ -42,8 +42,7 @@ public interface IFailoverOperations
     /// </summary>
     /// <param name="after">The number of the last known record; 0 for all that are retained.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="after"/> is negative.</exception>
-    IReadOnlyList<Audit.AuditRecord> ReadDecisions(long after) =>
-        [.. ReadAudit(after, Audit.AuditTrail.Length).Where(Audit.OperatorDecisions.IsDecision)];
+    IReadOnlyList<Audit.AuditRecord> ReadDecisions(long after);
 
     /// <summary>
     /// Executes an operator command. It takes effect at most once, even if it is retried with the same idempotency key through any member.
@@ -84,8 +83,7 @@ public interface IFailoverOperations
     /// <remarks>
     /// The cluster retains only the latest 1,000 results. To retry more commands safely, set their expected terms or revisions.
     /// </remarks>
-    Task<BulkResult> ExecuteAllAsync(IReadOnlyList<OperatorCommand> commands, CancellationToken cancellationToken = default) =>
-        BulkExecution.ExecuteAllAsync(this, commands, ExecuteAsync, BulkExecution.MaxCommandsAtOnce, cancellationToken);
+    Task<BulkResult> ExecuteAllAsync(IReadOnlyList<OperatorCommand> commands, CancellationToken cancellationToken = default);
 
     /// <summary>Drains a member, and optionally approves the handovers that its elections' built-in policies require.</summary>
     /// <param name="command">The drain. A dry run returns the planned handovers and their approvals so far.</param>
@@ -95,10 +93,7 @@ public interface IFailoverOperations
     /// </param>
     /// <param name="cancellationToken">Cancels the handovers that have not started, and the drain.</param>
     /// <exception cref="FailoverException">No coordinator responded in time, and nothing has moved.</exception>
-    async Task<DrainResult> DrainAsync(OperatorCommand.DrainMember command, bool approve, CancellationToken cancellationToken = default) =>
-        approve
-            ? throw new NotSupportedException("This implementation does not support approving a drain's handovers.")
-            : DrainResult.Of(await ExecuteAsync(command, cancellationToken).ConfigureAwait(false));
+    Task<DrainResult> DrainAsync(OperatorCommand.DrainMember command, bool approve, CancellationToken cancellationToken = default);
 
     /// <summary>
     /// Runs a failover drill: hands the leadership over to the target and back to the original leader, and measures both intervals without
@@ -134,8 +129,7 @@ public interface IFailoverOperations
     /// <param name="cancellationToken">Cancels the wait. Handovers that have started still complete.</param>
     /// <exception cref="FailoverException">No coordinator responded in time.</exception>
     Task<BalanceReport> BalanceAsync(
-        OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default) =>
-        Task.FromException<BalanceReport>(new NotSupportedException("This implementation does not support balancing."));
+        OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default);
 
     /// <summary>Balances the selected elections, and optionally approves the handovers that require it.</summary>
     /// <param name="request">The actor, the elections and the options.</param>
@@ -143,11 +137,7 @@ public interface IFailoverOperations
     /// <exception cref="ElectionSelectorException">The selector is invalid, or names something unknown.</exception>
     /// <exception cref="ArgumentException">The request approves, but its note is invalid or not an operator's.</exception>
     /// <exception cref="FailoverException">No coordinator responded in time.</exception>
-    Task<BalanceReport> BalanceAsync(BalanceRequest request, CancellationToken cancellationToken) =>
-        (request ?? throw new ArgumentNullException(nameof(request))).Approve || request.IncludeChosen
-            ? Task.FromException<BalanceReport>(
-                new NotSupportedException("This implementation does not support approving handovers or moving chosen leaders."))
-            : BalanceAsync(request.By, request.Resolve(Status, cancellationToken), request.DryRun, cancellationToken);
+    Task<BalanceReport> BalanceAsync(BalanceRequest request, CancellationToken cancellationToken);
 
     /// <summary>Returns the coordinator's explanation of an election's state, or null if the election does not exist.</summary>
     /// <param name="election">The name of the election.</param>
@@ -169,6 +159,5 @@ public interface IFailoverOperations
 
     /// <summary>Sends one test alert from this member to each configured receiver and returns the results.</summary>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default) =>
-        Task.FromResult(new AlertTest { Member = Status.Member, Receivers = [] });
+    Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default);
 }

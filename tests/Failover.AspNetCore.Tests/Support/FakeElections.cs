@@ -11,6 +11,8 @@ internal sealed class FakeElections : ILeaderElectionFactory
 
     public ILeaderElection Get(string name) => name == Samples.Election ? Orders : throw new ArgumentException(name, nameof(name));
 
+    public ILeaderElection? Find(string name) => name == Samples.Election ? Orders : null;
+
     /// <summary>Makes another member the leader of <see cref="Orders"/> in the given term.</summary>
     public void ElectOther(long term, string member, string? address)
     {

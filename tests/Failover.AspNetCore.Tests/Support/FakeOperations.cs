@@ -5,7 +5,7 @@ using Failover.Audit;
 namespace Failover.AspNetCore.Tests.Support;
 
 /// <summary>A cluster that does what the test says, and notes what it was asked.</summary>
-internal sealed class FakeOperations : IFailoverOperations
+internal sealed class FakeOperations : OperationsStub
 {
     private readonly Lock _lock = new();
     private readonly List<AuditRecord> _audit = [];
@@ -21,8 +21,6 @@ internal sealed class FakeOperations : IFailoverOperations
     /// <summary>The notes of refusals.</summary>
     public IEnumerable<OperatorCommand.NoteRefusal> Refusals => Asked.OfType<OperatorCommand.NoteRefusal>();
 
-    public string? Failure { get; set; }
-
     /// <summary>How commands end.</summary>
     public Func<OperatorCommand, OperatorResult> Answer { get; set; } =
         command => new OperatorResult(command.By.Key, OperatorOutcome.Done, "done", command.About, 8) { IsDryRun = command.DryRun };
@@ -36,7 +34,7 @@ internal sealed class FakeOperations : IFailoverOperations
     /// <summary>How many watch.</summary>
     public int Watching { get; private set; }
 
-    public ClusterStatus Status => Volatile.Read(ref _status);
+    public override ClusterStatus Status => Volatile.Read(ref _status);
 
     /// <summary>Adds records to the audit trail, and changes the status as a new entry would.</summary>
     public void Record(params string[] verbs)
@@ -74,7 +72,8 @@ internal sealed class FakeOperations : IFailoverOperations
         }
     }
 
-    public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+    public override async IAsyncEnumerable<ClusterStatus> WatchAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         lock (_lock)
         {
@@ -99,7 +98,7 @@ internal sealed class FakeOperations : IFailoverOperations
         }
     }
 
-    public IReadOnlyList<AuditRecord> ReadAudit(long after, int most)
+    public override IReadOnlyList<AuditRecord> ReadAudit(long after, int most)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
@@ -110,7 +109,7 @@ internal sealed class FakeOperations : IFailoverOperations
         }
     }
 
-    public IReadOnlyList<AuditRecord> ReadDecisions(long after)
+    public override IReadOnlyList<AuditRecord> ReadDecisions(long after)
     {
         lock (_lock)
         {
@@ -118,7 +117,7 @@ internal sealed class FakeOperations : IFailoverOperations
         }
     }
 
-    public async Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default)
+    public override async Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default)
     {
         Asked.Enqueue(command);
         await Gate.WaitAsync(cancellationToken);
@@ -127,7 +126,7 @@ internal sealed class FakeOperations : IFailoverOperations
             : Answer(command);
     }
 
-    public Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default)
+    public override Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default)
     {
         Asked.Enqueue(there);
         return Task.FromResult(there.DryRun
@@ -138,7 +137,7 @@ internal sealed class FakeOperations : IFailoverOperations
     /// <summary>By whom a balance was asked for, for which elections, and whether only to say what would be done.</summary>
     public ConcurrentQueue<(OperatorNote By, IReadOnlySet<string>? Elections, bool DryRun)> Balances { get; } = new();
 
-    public Task<BalanceReport> BalanceAsync(
+    public override Task<BalanceReport> BalanceAsync(
         OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default)
     {
         Balances.Enqueue((by, elections, dryRun));
@@ -150,13 +149,13 @@ internal sealed class FakeOperations : IFailoverOperations
         });
     }
 
-    public Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default) => Task.FromResult(new AlertTest
+    public override Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default) => Task.FromResult(new AlertTest
     {
         Member = Status.Member,
         Receivers = [new AlertTestResult { Receiver = "The webhook at hooks.example", Problem = "it answered 404" }],
     });
 
-    public Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default) =>
+    public override Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default) =>
         NotExplained is { } error ? Task.FromException<Explanation?>(error)
         : Task.FromResult(election == Samples.Election ? Samples.Explanation : null);
 }

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Cli.Tests.Following;
 
 /// <summary>The real management API in front of a <see cref="CoreCluster"/>, whose clock advances by one step for each command.</summary>
-internal sealed class ServedCore : IFailoverOperations, IAsyncDisposable
+internal sealed class ServedCore : OperationsStub, IAsyncDisposable
 {
     public static readonly string[] Operators = ["alice", "bob", "carol"];
 
@@ -36,7 +36,7 @@ internal sealed class ServedCore : IFailoverOperations, IAsyncDisposable
 
     public CoreCluster Cluster { get; set; } = new();
 
-    public ClusterStatus Status
+    public override ClusterStatus Status
     {
         get
         {
@@ -85,10 +85,10 @@ internal sealed class ServedCore : IFailoverOperations, IAsyncDisposable
     }
 
     /// <summary>The log has no results of dry runs, so the API's check of the fields before a bulk command always passes.</summary>
-    public Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default) =>
+    public override Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default) =>
         Task.FromResult(command.DryRun ? new OperatorResult(command.By.Key, OperatorOutcome.Done, "", command.About) : Execute(command));
 
-    public Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
+    public override Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
     {
         lock (_lock)
         {
@@ -98,12 +98,7 @@ internal sealed class ServedCore : IFailoverOperations, IAsyncDisposable
         }
     }
 
-    public IReadOnlyList<AuditRecord> ReadAudit(long after, int most) => Cluster.Log.State.Audit.After(after, most);
-
-    public IAsyncEnumerable<ClusterStatus> WatchAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
-
-    public Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default) =>
-        throw new NotSupportedException();
+    public override IReadOnlyList<AuditRecord> ReadAudit(long after, int most) => Cluster.Log.State.Audit.After(after, most);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Failover.AspNetCore;
-using Failover.Audit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -45,26 +44,16 @@ internal sealed class ServedStatus : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private sealed class Operations(ClusterStatus status) : IFailoverOperations
+    private sealed class Operations(ClusterStatus status) : OperationsStub
     {
-        public ClusterStatus Status => status;
+        public override ClusterStatus Status => status;
 
-        public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+        public override async IAsyncEnumerable<ClusterStatus> WatchAsync(
+            [EnumeratorCancellation] CancellationToken cancellationToken = default)
         {
             yield return status;
             yield return status with { Index = status.Index + 1, Elections = [.. status.Elections.Select(one => one with { Term = 99 })] };
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
         }
-
-        public IReadOnlyList<AuditRecord> ReadAudit(long after, int most) => [];
-
-        public Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
-
-        public Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
-
-        public Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Failover.Administration;
-using Failover.Audit;
 using Failover.Driver;
 using Failover.Operations;
 using Failover.Sessions;
@@ -218,7 +217,7 @@ public sealed class AlertServiceTests : IAsyncDisposable
         return alert;
     }
 
-    private sealed class ScriptedOperations(TimeProvider time) : IFailoverOperations
+    private sealed class ScriptedOperations(TimeProvider time) : OperationsStub
     {
         private readonly Signal _read = new();
         private long _readAt;
@@ -236,7 +235,7 @@ public sealed class AlertServiceTests : IAsyncDisposable
             AuditHead = "",
         };
 
-        public ClusterStatus Status
+        public override ClusterStatus Status
         {
             get
             {
@@ -249,19 +248,5 @@ public sealed class AlertServiceTests : IAsyncDisposable
 
         /// <summary>Waits until an evaluation has begun at the current time.</summary>
         public Task WaitForReadAsync() => _read.UntilAsync(() => Volatile.Read(ref _readAt) == time.GetTimestamp(), "an evaluation");
-
-        public IAsyncEnumerable<ClusterStatus> WatchAsync(CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
-
-        public IReadOnlyList<AuditRecord> ReadAudit(long after, int most) => throw new NotSupportedException();
-
-        public Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
-
-        public Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
-
-        public Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default) =>
-            throw new NotSupportedException();
     }
 }

@@ -33,7 +33,7 @@ public sealed class StarvedThreadPoolTests
             var margin = TimeSpan.FromSeconds(30);
             var until = clock.GetTimestampIn(margin + TimeSpan.FromMilliseconds(300));
             var lease = new SessionLease(clock, until, margin);
-            var leadership = new HeldLeadership("orders", 1, lease, watchdog);
+            var leadership = new HeldLeadership("orders", 1, lease, watchdog) { Owner = new Failover.Testing.FakeElection("orders") };
             leadership.FollowLease(reason => leadership.End(reason));
             leadership.Token.Register(cancelled.Set);
             watchdog.Watch(lease, () => { });

@@ -64,7 +64,7 @@ internal sealed class HeldLeadership : Leadership
     public override CancellationToken Token => _stop.Token;
 
     /// <summary>The application's handle on the election.</summary>
-    public ILeaderElection? Owner { get; init; }
+    public required ILeaderElection Owner { get; init; }
 
     /// <summary>Whether new work may start: the leadership is held and no stop has been requested.</summary>
     public bool MayBegin => !_isStopRequested && IsHeld;
@@ -110,7 +110,7 @@ internal sealed class HeldLeadership : Leadership
     public TimeSpan FlushTimeout { get; }
 
     /// <inheritdoc />
-    public override ILeaderElection GetLeaderElection() => Owner ?? base.GetLeaderElection();
+    public override ILeaderElection GetLeaderElection() => Owner;
 
     /// <inheritdoc />
     public override void ReportProgress() => Progress?.Report();

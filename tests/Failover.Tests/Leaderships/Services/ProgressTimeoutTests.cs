@@ -154,7 +154,11 @@ public sealed class ProgressTimeoutTests
     {
         await using var harness = Create();
         var (monitor, lease) = (harness.Orders.Progress!, harness.Grant());
-        var leadership = new HeldLeadership(Harness.Election, 1, lease, harness.Watchdog) { Progress = monitor.CreateDeadline(lease) };
+        var leadership = new HeldLeadership(Harness.Election, 1, lease, harness.Watchdog)
+        {
+            Owner = new Failover.Testing.FakeElection(Harness.Election),
+            Progress = monitor.CreateDeadline(lease),
+        };
         var monitoring = monitor.MonitorAsync(leadership);
 
         if (isRequested)

@@ -19,6 +19,8 @@ internal sealed class FakeLeadership(long term) : Leadership, IDisposable
 
     public override CancellationToken Token => _ended.Token;
 
+    public override ILeaderElection GetLeaderElection() => throw new NotSupportedException();
+
     /// <summary>Ends it without a word to the leader service, as for a process that was paused.</summary>
     public void Lose() => _lost = true;
 
