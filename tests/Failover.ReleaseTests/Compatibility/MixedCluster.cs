@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Text.Json;
 using Failover.Audit;
 using Failover.Operations;
@@ -95,21 +96,19 @@ internal sealed class MixedCluster : IAsyncDisposable
         await process!.DisposeAsync();
     }
 
-    /// <summary>Waits until a member exits by itself, and returns its exit code.</summary>
-    public async Task<int> WaitForExitAsync(string member)
-    {
-        await WaitAsync(() => _processes[member].HasExited, $"{member} has not exited");
-        _processes.Remove(member, out var process);
-        await using (process)
-        {
-            return process!.ExitCode;
-        }
-    }
-
     /// <summary>Waits until a member logs the text.</summary>
     public Task WaitForLogAsync(string member, string text) => WaitAsync(
         () => _output.Any(output => output.Member == member && output.Line.Contains(text, StringComparison.Ordinal)),
         $"{member} has not logged '{text}'");
+
+    /// <summary>Waits until the leader service of each election has worked after this call.</summary>
+    public Task WaitForWorkAsync(IReadOnlyList<string> elections)
+    {
+        var now = Stopwatch.GetTimestamp();
+        return WaitAsync(
+            () => !elections.Except(HeldTimes.Where(time => time.Before > now).Select(time => time.Election)).Any(),
+            $"nobody works for one of {string.Join(", ", elections)}");
+    }
 
     /// <summary>The audit trail as each running member wrote it, once all have written the same last record.</summary>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>>> ReadAuditAsync()

@@ -32,6 +32,8 @@ public sealed class ReleasedDataTests
     [InlineData("3a1932f2", "n1", "n2", "n3")]
     [InlineData("0e7d6a77", "n1", "n2", "n3")]
     [InlineData("a803751d", "n1", "n2", "n3")]
+    [InlineData("4529711f", "n1", "n2", "n3")]
+    [InlineData("4529711f-recovered", "n1")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -88,6 +90,7 @@ public sealed class ReleasedDataTests
     [InlineData("3a1932f2")]
     [InlineData("0e7d6a77")]
     [InlineData("a803751d")]
+    [InlineData("4529711f")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
@@ -106,6 +109,25 @@ public sealed class ReleasedDataTests
         var operations = (await cluster.WaitForLeaderAsync("tenant~gone")).Operations();
         Assert.Equal(5, operations.FindElection("tenant~gone")?.History[0].Term);
         Assert.Equal("unpaid", operations.FindElection("tenant~paused")?.Pause?.By.Reason);
+    }
+
+    [Fact]
+    public async Task An_open_request_and_a_removed_voter_continue_after_a_stored_recovery()
+    {
+        await using var cluster = CreateCluster(failover => failover.AddElection("reports", election =>
+        {
+            election.Promotion.Policy = PromotionPolicy.OperatorApprovedName;
+            election.Promotion.Approvals = 2;
+        }));
+        var stored = await ExtractAsync(cluster, "4529711f-recovered");
+        var number = stored.Elections.Single(election => election.Name == "reports").Request!.Number;
+
+        await Task.WhenAll(cluster.StartAsync("n1"), cluster.StartAsync("n3"));
+
+        var operations = cluster["n3"].Operations();
+        await cluster.WaitUntilAsync(() => operations.Status.HasSession, () => "n3 does not follow the recovered cluster");
+        Assert.Equal(["n1"], operations.Status.Members.Where(member => !member.IsJoined).Select(member => member.Name));
+        Assert.Equal(number, operations.FindElection("reports")?.Request?.Number);
     }
 
     /// <summary>Returns the status at the time when the archive was written.</summary>

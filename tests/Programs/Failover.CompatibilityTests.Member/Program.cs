@@ -27,12 +27,10 @@ if (builder.Configuration["ExtraElection"] is { } extra)
 builder.Services.AddHostedService<CommandReader>();
 #if HAS_GROUPS
 TenantFile.Register(failover, builder.Configuration["TenantFile"]);
-#endif
-var host = builder.Build();
-#if HAS_GROUPS
-if (builder.Configuration["Tenant"] is { } tenant)
+if (builder.Configuration["Workloads"] is not null)
 {
-    await host.Services.GetRequiredService<Failover.IElectionGroups>().JoinAsync("tenant", tenant);
+    Workloads.Register(failover);
 }
+
 #endif
-await host.RunAsync();
+await builder.Build().RunAsync();
