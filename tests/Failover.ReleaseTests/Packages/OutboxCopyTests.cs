@@ -18,7 +18,11 @@ public sealed class OutboxCopyTests(PackedFeed packages)
         Requires.Linux("the README's shell commands");
         var copy = packages.PathOf("Outbox");
         var commands = ReadBlock("sh").Replace("../Outbox", $"'{copy}'", StringComparison.Ordinal);
-        var project = ReadBlock("xml").Replace("\"1.*\"", $"\"{packages.Version}\"", StringComparison.Ordinal);
+
+        // The README's range must include the current version, but it excludes the prerelease version of these packages.
+        var range = $"\"{new Version(PackedFeed.PlainVersion).Major}.*\"";
+        Assert.Contains(range, ReadBlock("xml"), StringComparison.Ordinal);
+        var project = ReadBlock("xml").Replace(range, $"\"{packages.Version}\"", StringComparison.Ordinal);
         await DotNet.RunProgramAsync("sh", Repository.Root, "-ec", commands);
         await File.WriteAllTextAsync(Path.Combine(copy, "Outbox.csproj"), project, Token);
         packages.WriteSources(copy);
