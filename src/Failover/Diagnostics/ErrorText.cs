@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Failover.Shared;
 
 namespace Failover.Diagnostics;
 
 /// <summary>Describes an application's exception for the replicated state, where viewers, the audit trail and alerts read it.</summary>
-internal static partial class ErrorText
+internal static class ErrorText
 {
     /// <summary>Leaves room for the innermost message in a status warning and in an alert, which both show only the beginning.</summary>
     private const int MaxOuterLength = 200;
@@ -27,12 +26,9 @@ internal static partial class ErrorText
             : $"{Describe(error, MaxOuterLength).TrimEnd('.')}; caused by {Describe(innermost, MaxInnerLength)}";
     }
 
-    /// <summary>Converts a message to a single line, and masks the usual forms of credentials.</summary>
-    public static string Mask(string? message) => Credential().Replace(PlainText.OneLine(message ?? ""), "(hidden)");
-
     /// <summary>Masks first, because truncation could remove the character by which a credential is recognized.</summary>
     private static string Describe(Exception error, int maxLength) =>
-        $"{error.GetType().Name}: {PlainText.Shorten(Mask(ReadMessage(error)), maxLength)}";
+        $"{error.GetType().Name}: {PlainText.Shorten(SecretMask.Apply(ReadMessage(error)), maxLength)}";
 
     private static string ReadMessage(Exception error)
     {
@@ -47,17 +43,4 @@ internal static partial class ErrorText
             return "The exception's message could not be read.";
         }
     }
-
-    /// <summary>
-    /// A secret value in a connection string or a query, or the user information of a URL. Only some keys are secret, and an operator needs
-    /// the others, such as a partition key.
-    /// </summary>
-    [GeneratedRegex(
-        """
-        (?<=(?:password|pwd|secret|token|sig|signature|(?:access|account|api|private|secret|subscription)[-_ ]?key|[?&]key)[ ]*=)
-            (?>"[^"]*"|'[^']*'|[^;"']+|["'])+
-        |(?<=://)[^/\s]+@
-        """,
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Credential();
 }

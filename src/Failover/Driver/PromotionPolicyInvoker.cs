@@ -46,7 +46,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 #pragma warning restore CA1031
         {
             LogFailure(error, context.Election, name, LogText.Of(error.Message));
-            return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {ErrorText.Mask(error.Message)}"));
+            return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {SecretMask.Apply(error.Message)}"));
         }
     }
 

@@ -186,7 +186,7 @@ internal sealed class HealthReporter(
         catch (Exception error)
 #pragma warning restore CA1031
         {
-            return $"the health checks failed: {ErrorText.Mask(error.Message)}";
+            return $"the health checks failed: {SecretMask.Apply(error.Message)}";
         }
     }
 
@@ -196,7 +196,7 @@ internal sealed class HealthReporter(
         "; ",
         report.Entries
             .Where(entry => entry.Value.Status == HealthStatus.Unhealthy)
-            .Select(entry => $"{entry.Key}: {ErrorText.Mask(entry.Value.Description ?? entry.Value.Exception?.Message ?? "unhealthy")}"));
+            .Select(entry => $"{entry.Key}: {SecretMask.Apply(entry.Value.Description ?? entry.Value.Exception?.Message ?? "unhealthy")}"));
 
     private void Evaluate(string? problem, long startedAt)
     {

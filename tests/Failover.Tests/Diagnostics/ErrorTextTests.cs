@@ -41,7 +41,47 @@ public sealed class ErrorTextTests
         Assert.Equal($"IOException: {reported}", ErrorText.Of(new IOException(message)));
 
     [Theory]
+    [InlineData("401 for Authorization: Bearer eyJh.eyJz-_.c2ln== at /a", "401 for Authorization: Bearer (hidden) at /a")]
+    [InlineData("Sent bearer\n  7|abc. Retry.", "Sent bearer (hidden). Retry.")]
+    [InlineData("Invalid bearer token: abc, retry", "Invalid bearer token: (hidden), retry")]
+    [InlineData("Bearer token.abc", "Bearer (hidden)")]
+    [InlineData("""{"Authorization":"Bearer abc","id":7}""", """{"Authorization":"Bearer (hidden)","id":7}""")]
+    [InlineData("""{"user":"app","password":"a b;c","id":7} failed""", """{"user":"app","password":(hidden),"id":7} failed""")]
+    [InlineData("""{ "clientSecret" : "a\"b\\", "API_KEY": 42 }""", """{ "clientSecret" : (hidden), "API_KEY": (hidden) }""")]
+    [InlineData("{'access_token': 'a\"b', 'id': 7}", "{'access_token': (hidden), 'id': 7}")]
+    [InlineData("""{"X-Api-Key":["a]","b"],"secret":{"v":"c"},"id":7}""", """{"X-Api-Key":(hidden),"secret":(hidden),"id":7}""")]
+    [InlineData("""{"body":"{\"pwd\":\"a\\\"b\",\"id\":7}"}""", """{"body":"{\"pwd\":(hidden),\"id\":7}"}""")]
+    [InlineData(@"{\u0022pwd\u0022:\u0022a\u0022,\u0022id\u0022:7}", @"{\u0022pwd\u0022:(hidden),\u0022id\u0022:7}")]
+    [InlineData("""{"url":"http://db","password":"a@b"}""", """{"url":"http://db","password":(hidden)}""")]
+    [InlineData("""{"password":"cut; off""", """{"password":(hidden)""")]
+    public void Bearer_tokens_and_JSON_properties_are_masked_by_the_member_and_in_an_alert(string message, string masked)
+    {
+        Assert.Equal($"IOException: {masked}", ErrorText.Of(new IOException(message)));
+        Assert.Equal(masked, AlertText.QuoteError(message));
+        Assert.Equal(masked, AlertText.QuoteError(masked));
+    }
+
+    [Theory]
+    [InlineData("The bearer token has expired, so Bearer authentication failed. Send a Bearer token.")]
+    [InlineData("WWW-Authenticate: Bearer realm=\"shop\"")]
+    [InlineData("JwtBearer handler failed")]
+    [InlineData("""{"token_type":"Bearer","token":null,"passwordPolicy":"long"}""")]
+    [InlineData("Unexpected token: '}'")]
+    public void Text_about_credentials_is_kept(string message) => Assert.Equal(message, AlertText.QuoteError(message));
+
+    [Fact]
+    public void Only_an_alert_masks_other_keys_in_JSON()
+    {
+        var reported = ErrorText.Of(new IOException("""{"partitionKey":"42","id":7}"""));
+
+        Assert.Equal("""IOException: {"partitionKey":"42","id":7}""", reported);
+        Assert.Equal("""IOException: {"partitionKey":(hidden),"id":7}""", AlertText.QuoteError(reported));
+    }
+
+    [Theory]
     [InlineData("Password=secret", 1)]
+    [InlineData("{\"key\":\"42 and more than fits\"}", 1_000)]
+    [InlineData("{\"key\":[42, ", 1_000)]
     [InlineData("PartitionKey=42 not found", 1)]
     [InlineData("very long ", 1_000)]
     public void The_outer_message_does_not_hide_the_inner_message_in_an_alert(string outer, int repeats)
@@ -80,7 +120,30 @@ public sealed class ErrorTextTests
         Assert.InRange(text.Length, 1, CommandLimits.Reason - 100);
     }
 
-    /// <summary>These reasons are unprocessed, as a member of an earlier release sends them.</summary>
+    /// <summary>Quadratic time would take hours for these messages.</summary>
+    [Theory]
+    [InlineData("\"pwd\":", " ")]
+    [InlineData("\"pwd\"", " ")]
+    [InlineData("\"pwd\":\"", "\\")]
+    [InlineData("\"pwd\":[", "\\\";")]
+    [InlineData("\"pwd\":[", "'\"")]
+    [InlineData("", "\"key\":[")]
+    [InlineData("", "'pwd':\"")]
+    [InlineData("", "key=\"")]
+    [InlineData("Bearer", " ")]
+    [InlineData("Bearer ", ".")]
+    [InlineData("", "Bearer ")]
+    [InlineData("", "Bearer:")]
+    [InlineData("", "://a")]
+    public async Task Huge_messages_are_masked_in_linear_time(string start, string part)
+    {
+        var message = $"Password=a;{start}{string.Concat(Enumerable.Repeat(part, 1_000_000 / part.Length))}";
+
+        var text = await Task.Run(() => SecretMask.ApplyToAllKeys(message)).SoonAsync();
+
+        Assert.StartsWith("Password=(hidden);", text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(
         "Invalid object name [dbo].[night_run].\r\nThe statement ended.",

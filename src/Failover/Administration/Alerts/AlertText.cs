@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Failover.Diagnostics;
 using Failover.Shared;
 
 namespace Failover.Administration;
@@ -22,15 +23,9 @@ internal static partial class AlertText
     /// </summary>
     public static string AtLeast(TimeSpan delay) => $"at least {DisplayText.Duration(delay.TotalMilliseconds)}";
 
-    /// <summary>
-    /// Quotes an error. An alert leaves the cluster, so this masks more than the failed member did. A member of an earlier release
-    /// also sends its line breaks and credentials.
-    /// </summary>
-    public static string QuoteError(string error)
-    {
-        var masked = Credential().Replace(PlainText.OneLine(error), "(hidden)");
-        return FailingWorkText.Truncate(WithoutMarkup(SafeText.Of(masked)), MaxErrorLength);
-    }
+    /// <summary>Quotes an error. An alert leaves the cluster, so this masks more than the failed member did.</summary>
+    public static string QuoteError(string error) =>
+        FailingWorkText.Truncate(WithoutMarkup(SafeText.Of(SecretMask.ApplyToAllKeys(error))), MaxErrorLength);
 
     /// <summary>Shows markup as code points, as <see cref="SafeText"/> shows control characters.</summary>
     public static string WithoutMarkup(string text) => Markup().Replace(text, match => $"\\u{{{(int)match.Value[0]:x2}}}");
@@ -39,10 +34,4 @@ internal static partial class AlertText
     /// <remarks>Brackets can form only an inline link, because the definition of a reference link must begin a line.</remarks>
     [GeneratedRegex(@"[<>%&|^]|\](?=\s*\()|(?<![A-Za-z0-9])@|@(?=everyone|here)", RegexOptions.CultureInvariant)]
     private static partial Regex Markup();
-
-    /// <summary>A secret value in a connection string or a query, or the user information of a URL.</summary>
-    [GeneratedRegex(
-        """(?<=(?:password|pwd|secret|token|key|sig) ?=) ?(?:"[^"]*"|'[^']*'|[^;])+|(?<=://)[^/\s]+@""",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Credential();
 }
