@@ -10,9 +10,12 @@ public sealed partial class OperatorTokensTests
     [Fact]
     public async Task Only_a_configured_token_is_accepted()
     {
+        using var port = new ReservedPort();
         var environment = new Dictionary<string, string>
         {
             ["DOTNET_ENVIRONMENT"] = "Production",
+            ["Failover__Member"] = "n1",
+            ["Failover__Members__n1"] = $"127.0.0.1:{port.Number}",
             ["Operators__admin"] = "the-token-of-admin",
             ["Operators__unset"] = "",
         };

@@ -56,6 +56,7 @@ internal sealed record ServeOptions
     /// <exception cref="CliException">The options do not describe a possible voter.</exception>
     public void ApplyTo(FailoverOptions options)
     {
+        options.IsHostedByCli = true;
         options.Member = Member ?? options.Member;
         options.ListenAddress = ListenAddress ?? options.ListenAddress;
         options.DataDirectory = DataDirectory ?? options.DataDirectory;

@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Net;
 using Failover.Elections;
 using Failover.Sessions;
-using Failover.Shared;
 
 namespace Failover.Configuration;
 
@@ -50,8 +49,8 @@ internal sealed record ClusterSettings
         else
         {
             Self = string.IsNullOrEmpty(options.Member) ? StandaloneMember : options.Member;
-            DataDirectory = Path.GetFullPath(directory ?? DefaultDirectory(Self));
-            PreviousDirectory = directory is null && Self != StandaloneMember ? DefaultDirectory(StandaloneMember) : null;
+            DataDirectory = Path.GetFullPath(directory ?? DefaultDirectoryOf(Self));
+            PreviousDirectory = directory is null && Self != StandaloneMember ? DefaultDirectoryOf(StandaloneMember) : null;
             ClusterAddress = options.ClusterAddress is { } own ? MemberAddress.Parse(own).EndPoint : null;
             InitialVoters = named.Count > 0 ? new(named) : new([new(Self, new IPEndPoint(IPAddress.Loopback, 0))]);
             IsWithoutSettings = options.Members.Count == 0 && directory is null;
@@ -170,19 +169,10 @@ internal sealed record ClusterSettings
         Timing = Timing,
     };
 
-    private string DefaultDirectory(string member)
-    {
-        var root = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
-        if (root.Length == 0)
-        {
-            throw new InvalidOperationException(
-                "This user has no local application data folder (on Linux: neither XDG_DATA_HOME nor HOME is set). " +
-                "Set Failover:DataDirectory to a directory that survives restarts.");
-        }
-
-        var application = string.Concat(Application.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
-        return Path.Combine(root, "Failover", application.Length == 0 ? "application" : application, ClusterId, member);
-    }
+    private string DefaultDirectoryOf(string member) =>
+        DefaultDirectory.Find(Application, ClusterId, member) ?? throw new InvalidOperationException(
+            "This user has no local application data folder (on Linux: neither XDG_DATA_HOME nor HOME is set). " +
+            "Set Failover:DataDirectory to a directory that survives restarts.");
 
     /// <summary>Replaces each partition set by its partitions. Groups are omitted, because their elections are joined later.</summary>
     private Dictionary<string, ElectionOptions> ExpandElections(FailoverOptions options)

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Hosting;
 
 namespace Failover.Configuration;
 
@@ -9,9 +8,8 @@ internal static class ConfigurationAdvice
     /// <summary>Each check compares a name with all registered elections, of which there may be thousands.</summary>
     private const int MaxTypoChecks = 20;
 
-    public static IEnumerable<string> For(
-        FailoverOptions options, FailoverRegistrations registrations, IHostEnvironment? environment, IConfiguration? host) =>
-        [.. OnMembers(options, registrations.SectionPath, environment), .. registrations.Warnings,
+    public static IEnumerable<string> For(FailoverOptions options, FailoverRegistrations registrations, IConfiguration? host) =>
+        [.. OnMembers(options, registrations.SectionPath), .. registrations.Warnings,
             .. OnAddresses(options, registrations.SectionPath), .. OnElections(options, registrations),
             .. IgnoredSettings.Describe(options, registrations.SectionPath),
             .. MisplacedSettings.Describe(options, host, registrations.SectionPath)];
@@ -23,22 +21,15 @@ internal static class ConfigurationAdvice
         return problems.Warnings;
     }
 
-    private static IEnumerable<string> OnMembers(FailoverOptions options, string section, IHostEnvironment? environment)
+    private static IEnumerable<string> OnMembers(FailoverOptions options, string section)
     {
-        var members = MemberEntry.Read(options.Members).Count();
-        if (members == 0 && options is { Join.Count: 0, IsStandaloneForTest: false } && environment?.IsDevelopment() == false)
-        {
-            yield return $"{section}:Join and {section}:Members are not set, so this is a cluster of one and every replica leads. " +
-                "Set Join to the addresses of the voters, or list all voters in Members. A Members list with only this member is safe " +
-                $"only if the application never runs twice, not even during a deployment.{SettingsSearch.Describe(environment)}";
-        }
-
         if (JoinRules.JoinsMembers(options))
         {
             yield return $"'{options.Member}' is not in {section}:Members, so it joins those voters, and votes only after " +
                 $"'failover members add {options.Member}' has added it. If it is meant to be one of them, correct {section}:Member.";
         }
 
+        var members = MemberEntry.Read(options.Members).Count();
         if (members > 0 && members % 2 == 0)
         {
             yield return $"A cluster of {members} voters tolerates the loss of {(members - 1) / 2}, " +

@@ -40,8 +40,8 @@ public sealed class FailoverOptions
 
     /// <summary>
     /// The initial voters, including this one, as a map from name to cluster address (<c>host:port</c>). In configuration, a list of
-    /// <c>name=host:port</c> or one comma-separated value also works. Use an odd number. Default: none, which means a cluster of one on a
-    /// loopback port that the operating system chooses.
+    /// <c>name=host:port</c> or one comma-separated value also works. Use an odd number. Default: none. Without this setting or
+    /// <see cref="Join"/>, a host in the <c>Development</c> environment is a cluster of one, and any other host fails to start.
     /// </summary>
     public IDictionary<string, string> Members { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
 
@@ -90,7 +90,8 @@ public sealed class FailoverOptions
     public bool? Candidate { get; set; }
 
     /// <summary>
-    /// The directory for the Raft log. It must persist across restarts, and only one process may use it at a time. Default:
+    /// The directory for the Raft log. It must persist across restarts, and only one process may use it at a time. A voter with
+    /// non-loopback addresses requires it, unless its default directory already holds its data. Default:
     /// <c>Failover/{application}/{cluster}/{member}</c> in the user's local application data folder, or none with <see cref="Join"/>.
     /// </summary>
     public string? DataDirectory { get; set; }
@@ -247,6 +248,9 @@ public sealed class FailoverOptions
 
     /// <summary>Whether the testing kit has replaced the configured cluster, so that the missing voters are intended.</summary>
     internal bool IsStandaloneForTest { get; private set; }
+
+    /// <summary>Whether this member is <c>failover serve</c> or <c>run</c>, so that errors name their options.</summary>
+    internal bool IsHostedByCli { get; set; }
 
     /// <summary>Records that the voters are chosen, if any are listed now.</summary>
     internal void NoteVoters() => HasChosenVoters |= Members.Count > 0 || Join.Count > 0;

@@ -49,7 +49,8 @@ internal static class IgnoredSettings
         }
     }
 
-    private static string? FindApprovalSetting(PromotionOptions promotion) => promotion switch
+    /// <summary>Returns the name of a setting that has an effect only if promotions can need approval, or null.</summary>
+    public static string? FindApprovalSetting(PromotionOptions promotion) => promotion switch
     {
         { Approvals: > 1 } => nameof(promotion.Approvals),
         { RequestTimeout: not null } => nameof(promotion.RequestTimeout),

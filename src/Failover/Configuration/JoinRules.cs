@@ -16,7 +16,7 @@ internal static class JoinRules
                 Key,
                 "",
                 "contains no usable address, so every replica would form a cluster of one and lead at the same time. List the voters " +
-                "(host1:7101,host2:7101,host3:7101), or remove the setting to run a single member.");
+                "(host1:7101,host2:7101,host3:7101).");
             return;
         }
 

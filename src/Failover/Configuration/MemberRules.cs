@@ -1,4 +1,3 @@
-using Failover.Shared;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Configuration;
@@ -49,9 +48,13 @@ internal static class MemberRules
         {
             problems.CheckName("Member", options.Member!, "a member's name");
         }
+        else if (members.Count == 0)
+        {
+            MissingVotersRule.Check(options, environment, problems);
+        }
         else
         {
-            CheckSelf(options.Member, members, environment, problems);
+            CheckSelf(options.Member, members, problems);
         }
 
         CheckListenAddress(options.ListenAddress, exposed, problems);
@@ -121,14 +124,8 @@ internal static class MemberRules
         }
     }
 
-    private static void CheckSelf(string? self, List<MemberEntry> members, IHostEnvironment? environment, ConfigurationProblems problems)
+    private static void CheckSelf(string? self, List<MemberEntry> members, ConfigurationProblems problems)
     {
-        if (members.Count == 0)
-        {
-            CheckStandaloneMember(self, environment, problems);
-            return;
-        }
-
         var known = string.Join(", ", members.Select(member => member.Name));
         if (string.IsNullOrEmpty(self))
         {
@@ -141,25 +138,6 @@ internal static class MemberRules
                 self,
                 $"is not in {problems.Key("Members")}: {known}. Correct the name. To run an additional member, set its ListenAddress and " +
                 "DataDirectory, and then run 'failover members add'.");
-        }
-    }
-
-    private static void CheckStandaloneMember(string? self, IHostEnvironment? environment, ConfigurationProblems problems)
-    {
-        if (string.IsNullOrEmpty(self))
-        {
-            return;
-        }
-
-        problems.CheckName("Member", self, "a member's name");
-        if (NameSyntax.IsValid(self))
-        {
-            problems.Add(
-                "Member",
-                self,
-                $"{problems.Key("Join")} and {problems.Key("Members")} are not set, so this member would form a cluster of one and lead " +
-                "alongside the others. Set Join to the addresses of the voters, or list all voters in Members, including this one." +
-                SettingsSearch.Describe(environment));
         }
     }
 }

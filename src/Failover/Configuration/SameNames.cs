@@ -9,7 +9,10 @@ internal static class SameNames
         options.Member = Find([.. MemberEntry.Read(options.Members).Select(member => member.Name)], options.Member?.Trim());
         foreach (var promotion in options.Elections.Values.Select(election => election.Promotion))
         {
-            promotion.Policy = Find(policies, promotion.Policy?.Trim())!;
+            if (promotion.IsPolicySet)
+            {
+                promotion.Policy = Find(policies, promotion.Policy?.Trim())!;
+            }
 
             // Labels often come from upper-case variables, but all members must use the same spelling.
             if (promotion.WithinLabel is { } label && options.Labels.Remove(label, out var value))

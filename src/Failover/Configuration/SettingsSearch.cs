@@ -10,11 +10,16 @@ internal static class SettingsSearch
     private const string File = "appsettings.json";
 
     /// <summary>Returns text to append to a message, which is empty without a host.</summary>
-    public static string Describe(IHostEnvironment? environment)
+    public static string Describe(FailoverOptions options, IHostEnvironment? environment)
     {
         if (environment is null)
         {
             return string.Empty;
+        }
+
+        if (options.IsHostedByCli)
+        {
+            return $" Without --settings, {File} is read from '{environment.ContentRootPath}'.";
         }
 
         var program = AppContext.BaseDirectory;

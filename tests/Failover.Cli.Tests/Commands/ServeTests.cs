@@ -71,6 +71,7 @@ public sealed class ServeTests : ProcessTests
     [InlineData("serve --member n9 --members n1=127.0.0.1:7101", "Failover:Member = 'n9': is not in Failover:Members: n1.")]
     [InlineData("serve --Failover:LeaseDuraton=00:00:05", "did you mean LeaseDuration?")]
     [InlineData("serve --members n1=a:1,n2=b:1,n3=c:1 --Failover:LeaseDuration=1", "3 settings cannot be used:")]
+    [InlineData("serve --member n1 --members n1=a:1 --Failover:ClusterId=never-started", "Set --data to such a directory.")]
     [InlineData("serve --join 127.0.0.1:7101", "A joining member needs a data directory to become a voter.")]
     [InlineData("serve --listen 0.0.0.0:7101", "Other machines can reach this member at 0.0.0.0:7101, but no voters are configured.")]
     [InlineData("serve --Metrics:AllowAnonymous=perhaps", "Metrics:AllowAnonymous = 'perhaps': must be true or false.")]

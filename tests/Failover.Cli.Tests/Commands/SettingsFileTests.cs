@@ -108,7 +108,6 @@ public sealed class SettingsFileTests : ProcessTests
     [Theory]
     [InlineData("""{ "Members": [ "cache:6379" ], "Failover": { "Join": "127.0.0.1:7101" } }""", "--grace=1s")]
     [InlineData("""{ "Members": [ "cache:6379" ] }""", "--join=127.0.0.1:7101")]
-    [InlineData("""{ "Club": { "Members": [ "alice" ] } }""", "--grace=1s")]
     public async Task The_program_may_have_its_own_setting_with_such_a_name(string content, string option)
     {
         await File.WriteAllTextAsync(SettingsFile, content, Cancelled);
@@ -117,6 +116,17 @@ public sealed class SettingsFileTests : ProcessTests
         await tool.RunAsync("run", "jobs", "--settings", SettingsFile, option, "--Failover:WarmUp=maybe", "--", ToolProcess.DotNet);
 
         Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+    }
+
+    [Fact]
+    public async Task A_list_of_the_program_without_addresses_is_not_taken_for_the_voters()
+    {
+        await File.WriteAllTextAsync(SettingsFile, """{ "Club": { "Members": [ "alice" ] } }""", Cancelled);
+        var tool = new Tool();
+
+        await tool.RunAsync("run", "jobs", "--settings", SettingsFile, "--", ToolProcess.DotNet);
+
+        Assert.StartsWith("Failover:Join = (not set)", Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -25,6 +25,11 @@ public sealed class RunTests : ProcessTests
     [InlineData("run jobs --grace 2h -- sh", "--grace: '2h' is not valid")]
     [InlineData("run jobs --policy manual -- sh", "--policy: 'manual' is not valid")]
     [InlineData("run jobs --policy automatic-within-limits -- sh", "needs a limit")]
+    [InlineData("run jobs -- sh", "Pass the addresses of the voters in --join, or list all voters in --members. Without --settings,")]
+    [InlineData("run jobs -- sh", "it can be the only voter: --member local --members local=127.0.0.1:7101")]
+    [InlineData("run jobs --member n1 -- sh", "list all voters in --members, including this one.")]
+    [InlineData("run jobs --automatic-handover true -- sh", "Set --policy to operator-approved")]
+    [InlineData("run jobs --Failover:Elections:jobs:Promotion:Approvals=2 -- sh", "Set --policy to operator-approved")]
     [InlineData("run jobs -- no-such-program", "The program 'no-such-program' cannot be run: it is not in PATH.")]
     [InlineData("run jobs -- ./no-such-program", "cannot be run: the file does not exist.")]
     [InlineData("run jobs -- /", "cannot be run: it is a directory.")]
@@ -71,7 +76,21 @@ public sealed class RunTests : ProcessTests
         var tool = new Tool();
 
         // An invalid setting makes the member report all errors instead of starting.
-        await tool.RunAsync("run", "jobs", "--grace=30m", $"--Failover:LeaseDuration={lease}", "--Failover:WarmUp=maybe", "--", Shell);
+        await tool.RunAsync(
+            "run", "jobs", "--join=127.0.0.1:7101", "--grace=30m", $"--Failover:LeaseDuration={lease}", "--Failover:WarmUp=maybe", "--", Shell);
+
+        Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+    }
+
+    [Theory]
+    [InlineData("--policy=automatic")]
+    [InlineData("--Failover:Elections:jobs:Promotion:Policy=automatic")]
+    public async Task An_explicit_automatic_policy_allows_settings_for_approvals(string policy)
+    {
+        var tool = new Tool();
+
+        await tool.RunAsync(
+            "run", "jobs", "--join=127.0.0.1:7101", policy, "--automatic-handover=true", "--Failover:WarmUp=maybe", "--", Shell);
 
         Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
     }

@@ -82,11 +82,11 @@ public sealed class HostTests : IDisposable
 
     /// <summary>The README's program has one election with a progress timeout, one leader loop and no settings.</summary>
     [Fact]
-    public async Task The_program_of_the_README_logs_four_events_when_it_starts_and_two_when_it_stops()
+    public async Task The_program_of_the_README_logs_three_events_when_it_starts_and_two_when_it_stops()
     {
         for (var term = 1; term <= 2; term++)
         {
-            var builder = CreateBuilder(Environments.Production);
+            var builder = CreateBuilder();
             builder.Services.AddFailover()
                 .AddElection("jobs", election => election.ProgressTimeout = TimeSpan.FromMinutes(1))
                 .AddLeaderLoop<Round>("jobs", TimeSpan.FromSeconds(1));
@@ -94,8 +94,8 @@ public sealed class HostTests : IDisposable
             await host.StartAsync(TestContext.Current.CancellationToken);
             await _runs.StartedAsync();
             await _logs.WaitForAsync(1000, $"term {term}");
-            Assert.StartsWith("1404 Failover:Join and Failover:Members are not", Assert.Single(_logs.Warnings), StringComparison.Ordinal);
-            Assert.Equal([1404, 3000, 4000, 1000], TakeEvents());
+            Assert.Empty(_logs.Warnings);
+            Assert.Equal([3000, 4000, 1000], TakeEvents());
 
             await host.StopAsync(TestContext.Current.CancellationToken);
             Assert.Empty(_logs.Warnings);
@@ -258,16 +258,16 @@ public sealed class HostTests : IDisposable
 
     private IHost Build(Action<IServiceCollection>? configure = null)
     {
-        var builder = CreateBuilder(Environments.Development);
+        var builder = CreateBuilder();
         builder.Services.AddFailover().AddElection("jobs").AddLeaderService<Job>("jobs");
         configure?.Invoke(builder.Services);
         return builder.Build();
     }
 
-    private HostApplicationBuilder CreateBuilder(string environment)
+    private HostApplicationBuilder CreateBuilder()
     {
         var builder = Host.CreateApplicationBuilder(
-            new HostApplicationBuilderSettings { ApplicationName = _application, EnvironmentName = environment });
+            new HostApplicationBuilderSettings { ApplicationName = _application, EnvironmentName = Environments.Development });
         builder.Logging.ClearProviders().SetMinimumLevel(LogLevel.Debug).AddProvider(_logs);
         builder.Services.AddSingleton(_runs);
         return builder;

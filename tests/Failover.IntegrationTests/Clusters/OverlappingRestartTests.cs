@@ -75,7 +75,7 @@ public sealed class OverlappingRestartTests : IDisposable
 
     private IHost Build(int? port, string directory, TimeSpan? shutdownTimeout = null)
     {
-        var builder = Host.CreateEmptyApplicationBuilder(null);
+        var builder = Host.CreateEmptyApplicationBuilder(new() { EnvironmentName = Environments.Development });
         builder.Logging.AddProvider(_logs);
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = shutdownTimeout ?? options.ShutdownTimeout);
         builder.Services.AddFailover(options =>

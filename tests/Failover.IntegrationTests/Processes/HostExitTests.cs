@@ -12,7 +12,7 @@ public sealed class HostExitTests : IDisposable
 
     private static string Child => Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll");
 
-    private string[] Settings => [$"--Failover:DataDirectory={_directory.FullName}"];
+    private string[] Settings => ["--environment=Development", $"--Failover:DataDirectory={_directory.FullName}"];
 
     public void Dispose() => _directory.Dispose();
 

@@ -49,7 +49,7 @@ public sealed class OutboxCopyTests(PackedFeed packages)
         string[] settings =
         [
             $"--urls={url}", $"--Receiver={url}/shipments", $"--contentRoot={folder}", $"--Failover:DataDirectory={folder}/data",
-            $"--ConnectionStrings:Sqlite=Data Source={folder}/shop.db",
+            $"--ConnectionStrings:Sqlite=Data Source={folder}/shop.db", "--environment=Development",
         ];
 
         // ASP.NET Core would otherwise keep its data protection keys in the user's profile.

@@ -17,11 +17,11 @@ public sealed partial class PackageTests(PackedFeed packages)
         Directory.EnumerateFiles(packages.Feed, "*.nupkg").Select(file => Path.GetFileName(file)).Order());
 
     [Fact]
-    public void The_version_is_a_plain_semantic_version_that_the_manual_lists()
+    public void The_version_is_a_plain_semantic_version_that_the_upgrade_page_names()
     {
         Assert.Matches(@"^\d+\.\d+\.\d+$", PackedFeed.PlainVersion);
         Assert.Contains(
-            $"\n| {Version.Parse(PackedFeed.PlainVersion).ToString(2)}",
+            $"the upgrade to release {Version.Parse(PackedFeed.PlainVersion).ToString(2)}.",
             File.ReadAllText(Path.Combine(Repository.Root, "docs", "operations", "upgrading.md")),
             StringComparison.Ordinal);
     }
@@ -87,7 +87,8 @@ public sealed partial class PackageTests(PackedFeed packages)
     {
         var consumer = packages.CreateConsumer("consumer");
 
-        var printed = await DotNet.RunAsync(consumer, "run", "--", $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
+        var printed = await DotNet.RunAsync(
+            consumer, "run", "--", "--environment=Development", $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
 
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
         Assert.False(Directory.Exists(Path.Combine(PackedFeed.MachinePackages, "failover", packages.Version)));

@@ -21,6 +21,7 @@ public sealed class PublishTests(PackedFeed packages)
         var printed = await DotNet.RunProgramAsync(
             Path.Combine(output, OperatingSystem.IsWindows() ? "Consumer.exe" : "Consumer"),
             consumer,
+            "--environment=Development",
             $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
 
         Assert.DoesNotContain("warning", log, StringComparison.Ordinal);

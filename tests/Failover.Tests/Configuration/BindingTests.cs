@@ -115,7 +115,8 @@ public sealed class BindingTests
     public void Host_names_stay_names()
     {
         var settings = OptionsTester.Accept(
-            ("Member", "n1"), ("Members:n1", "node1.example.org:7000"), ("Members:n2", "10.0.0.2:7000"), ("TrustNetwork", "true"));
+            ("Member", "n1"), ("Members:n1", "node1.example.org:7000"), ("Members:n2", "10.0.0.2:7000"), ("TrustNetwork", "true"),
+            ("DataDirectory", "data"));
 
         Assert.Equal(new DnsEndPoint("node1.example.org", 7000), settings.InitialVoters.Members["n1"]);
         Assert.Equal(new IPEndPoint(IPAddress.Parse("10.0.0.2"), 7000), settings.InitialVoters.Members["n2"]);

@@ -32,6 +32,7 @@ public sealed class ListenAddressTests
     [Fact]
     public void A_reachable_listen_address_requires_a_trusted_network() => Assert.Contains(
         "other machines can reach Failover:ListenAddress ('0.0.0.0:7101')",
-        Assert.Single(OptionsTester.Errors(("Member", "n1"), ("Members:n1", "127.0.0.1:7101"), ("ListenAddress", "0.0.0.0:7101"))),
+        Assert.Single(OptionsTester.Errors(
+            ("Member", "n1"), ("Members:n1", "127.0.0.1:7101"), ("ListenAddress", "0.0.0.0:7101"), ("DataDirectory", "data"))),
         StringComparison.Ordinal);
 }

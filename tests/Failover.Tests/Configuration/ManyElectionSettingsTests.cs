@@ -61,6 +61,7 @@ public sealed class ManyElectionSettingsTests
             for (var number = 0; number < elections; number++)
             {
                 Data[$"Failover:Elections:job{number}:Priority"] = "1";
+                Data[$"Failover:Elections:job{number}:Promotion:Policy"] = "operator-approved";
                 Data[$"Failover:Elections:job{number}:Promotion:Approvals"] = "2";
             }
         }

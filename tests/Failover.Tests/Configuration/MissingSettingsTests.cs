@@ -15,12 +15,23 @@ public sealed class MissingSettingsTests
     [Theory]
     [InlineData("Production")]
     [InlineData("Staging")]
-    public void A_single_member_cluster_warns_that_every_such_process_leads(string environment) => Assert.StartsWith(
-        "Failover:Join and Failover:Members are not set, so this is a cluster of one and every replica leads. " +
-        "Set Join to the addresses of the voters, or list all voters in Members. A Members list with only this member is safe " +
-        "only if the application never runs twice",
-        Assert.Single(Advice(environment)),
-        StringComparison.Ordinal);
+    public void A_host_without_voters_is_rejected_outside_development(string environment) => Assert.Equal(
+        "Failover:Join = (not set): without it or Failover:Members, every replica would form a cluster of one and lead at the same " +
+        "time. Set Join to the addresses of the voters, or list all voters in Members. " +
+        $"appsettings.json is read from the content root, which is '{Root}'. " +
+        "For a trial, pass --environment Development, and in a test, call UseClusterOfOne. " +
+        "If the program never runs twice, not even during a deployment, it can be the only voter: " +
+        "Failover:Member=local and Failover:Members:local=127.0.0.1:7101",
+        Assert.Single(Errors(environment)));
+
+    [Theory]
+    [InlineData("DataDirectory", "data")]
+    [InlineData("ListenAddress", "127.0.0.1:7101")]
+    [InlineData("Member", " ")]
+    [InlineData("Members", "")]
+    [InlineData("Candidate", "false")]
+    public void No_other_setting_stands_in_for_the_voters(string key, string value) =>
+        Assert.StartsWith("Failover:Join = (not set)", Assert.Single(Errors("Production", (key, value))), StringComparison.Ordinal);
 
     [Fact]
     public void Nothing_is_logged_if_the_member_joins() => Assert.Empty(Advice("Production", ("Join", "127.0.0.1:7101")));
@@ -43,16 +54,16 @@ public sealed class MissingSettingsTests
     public void Nothing_is_logged_if_the_single_member_is_listed() =>
         Assert.Empty(Advice("Production", ("Members:n1", "127.0.0.1:7101"), ("Member", "n1")));
 
-    [Fact]
-    public void A_member_name_without_Members_is_rejected()
+    [Theory]
+    [InlineData("Production")]
+    [InlineData("Development")]
+    public void A_member_name_without_Members_is_rejected(string environment)
     {
-        var error = Assert.Throws<OptionsValidationException>(() => Advice("Production", ("Member", "n2")));
-
         Assert.Equal(
             "Failover:Member = 'n2': Failover:Join and Failover:Members are not set, so this member would form a cluster of one and lead " +
             "alongside the others. Set Join to the addresses of the voters, or list all voters in Members, including this one. " +
             $"appsettings.json is read from the content root, which is '{Root}'.",
-            Assert.Single(error.Failures));
+            Assert.Single(Errors(environment, ("Member", "n2"))));
     }
 
     [Theory]
@@ -87,13 +98,20 @@ public sealed class MissingSettingsTests
     [InlineData("MostPromotions", "3")]
     [InlineData("AutomaticHandover", "true")]
     [InlineData("Window", "00:01:00")]
-    public void A_promotion_setting_without_a_policy_causes_a_warning(string key, string value)
+    [InlineData("ApproveReturn", "true")]
+    [InlineData("RequestTimeout", "00:01:00")]
+    [InlineData("WithinLabel", "zone")]
+    public void A_promotion_setting_is_rejected_without_a_policy_and_causes_a_warning_with_automatic(string key, string value)
     {
         (string, string?) setting = ($"Elections:orders:Promotion:{key}", value);
 
         Assert.StartsWith(
+            $"Failover:Elections:orders:Promotion:Policy = (not set): {key} is set, but no promotion in orders would wait for approval.",
+            Assert.Single(Errors("Development", setting)),
+            StringComparison.Ordinal);
+        Assert.StartsWith(
             $"Failover:Elections:orders:Promotion:{key} has no effect, because the policy of orders is automatic, so no approval will be",
-            Assert.Single(Advice("Development", setting)),
+            Assert.Single(Advice("Development", setting, ("Elections:orders:Promotion:Policy", "automatic"))),
             StringComparison.Ordinal);
         Assert.Empty(Advice("Development", setting, ("Elections:orders:Promotion:Policy", "operator-approved")));
     }
@@ -162,6 +180,9 @@ public sealed class MissingSettingsTests
     [InlineData("Webhook", "Alerts:Webhook")]
     public void A_setting_at_the_wrong_level_is_rejected_with_the_right_key(string key, string intended) => Assert.EndsWith(
         $"is not a setting; did you mean {intended}?", Assert.Single(OptionsTester.Errors((key, "x"))), StringComparison.Ordinal);
+
+    private static IEnumerable<string> Errors(string environment, params (string Key, string? Value)[] configuration) =>
+        Assert.Throws<OptionsValidationException>(() => Advice(environment, configuration)).Failures;
 
     private static IReadOnlyList<string> Advice(string environment, params (string Key, string? Value)[] configuration) =>
         AdviceForHost(environment, configuration.Select(pair => ($"Failover:{pair.Key}", pair.Value)));

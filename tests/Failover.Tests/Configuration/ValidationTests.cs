@@ -45,7 +45,9 @@ public sealed class ValidationTests
     [InlineData("Elections:orders:RestartDelay", "00:00:31", "must be at most MaxRestartDelay (30 s).")]
     public void An_invalid_value_is_rejected(string key, string value, string rule)
     {
-        var message = Assert.Single(OptionsTester.Errors((key, value)));
+        var settings = new Dictionary<string, string?> { ["Elections:orders:Promotion:Policy"] = "operator-approved", [key] = value };
+
+        var message = Assert.Single(OptionsTester.Errors([.. settings.Select(setting => (setting.Key, setting.Value))]));
 
         // Names are shown as they are; durations are shown with a unit.
         Assert.StartsWith($"Failover:{(key.Contains("my ", StringComparison.Ordinal) && !key.EndsWith("Label", StringComparison.Ordinal) ? key.Replace(":Priority", string.Empty, StringComparison.Ordinal) : key)} = ", message, StringComparison.Ordinal);
@@ -121,7 +123,8 @@ public sealed class ValidationTests
             "or set this to true if only members can reach these ports.",
         ],
         OptionsTester.Errors(
-            ("Member", "n1"), ("Members:n1", "10.0.0.1:7000"), ("Members:n2", "db:7000"), ("Members:n3", "127.0.0.1:7000")));
+            ("Member", "n1"), ("Members:n1", "10.0.0.1:7000"), ("Members:n2", "db:7000"), ("Members:n3", "127.0.0.1:7000"),
+            ("DataDirectory", "data")));
 
     [Fact]
     public void Election_timeouts_in_the_wrong_order_are_rejected() => Assert.Equal(

@@ -1,6 +1,7 @@
 using Failover.Audit;
 using Failover.Hosting;
 using Failover.Leaderships;
+using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -210,6 +211,7 @@ public sealed class RegistrationCheckTests : IDisposable
         builder.Services.AddSingleton<ILoggerProvider>(_logs);
         builder.Logging.AddFilter("Microsoft", LogLevel.None);
         configure(builder.Services);
+        builder.Services.UseClusterOfOne();
         return builder.Build();
     }
 

@@ -162,7 +162,7 @@ public sealed class RegistrationTests
     public async Task Services_and_handlers_of_unknown_elections_are_reported_at_start()
     {
         using var host = new HostBuilder()
-            .ConfigureServices(services => services.AddFailover()
+            .ConfigureServices(services => services.AddFailover(options => options.Join.Add("127.0.0.1:7101"))
                 .AddElection("orders")
                 .AddLeaderService<ScriptedService>("oders")
                 .AddLeadershipHandler<RecordingHandler>("billing"))

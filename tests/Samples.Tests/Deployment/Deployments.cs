@@ -22,7 +22,8 @@ internal static class Deployments
     {
         var settings = environment.Select(variable =>
             KeyValuePair.Create(variable.Key.Replace("__", ConfigurationPath.KeyDelimiter, StringComparison.Ordinal), (string?)variable.Value));
-        var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { EnvironmentName = Environments.Production });
+        var name = environment.FirstOrDefault(variable => variable.Key is "DOTNET_ENVIRONMENT" or "ASPNETCORE_ENVIRONMENT").Value;
+        var builder = Host.CreateEmptyApplicationBuilder(new() { EnvironmentName = name ?? Environments.Production });
         builder.Configuration.AddInMemoryCollection(settings);
         builder.Services.AddFailover(builder.Configuration.GetSection("Failover")).AddElection("jobs");
         using var host = builder.Build();

@@ -37,7 +37,12 @@ public sealed partial class SettingsSchemaTests
         Assert.Throws<OptionsValidationException>(() => Read(lowest - step));
         Assert.Throws<OptionsValidationException>(() => Read(highest + step));
 
-        void Read(double value) => Deployments.OptionsOf([KeyValuePair.Create(variable, value.ToString(System.Globalization.CultureInfo.InvariantCulture))]);
+        void Read(double value) => Deployments.OptionsOf(new Dictionary<string, string>
+        {
+            ["Failover__Join"] = "127.0.0.1:7101",
+            ["Failover__Elections__jobs__Promotion__Policy"] = "operator-approved",
+            [variable] = value.ToString(System.Globalization.CultureInfo.InvariantCulture),
+        });
     }
 
     /// <summary>A setting that is a number, and has no range, would be one that the test above forgets.</summary>

@@ -26,7 +26,7 @@ public sealed partial class PrometheusTests
     public async Task A_member_shows_the_metrics_that_the_rules_ask_for()
     {
         var data = Directory.CreateTempSubdirectory("failover-metrics-");
-        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
+        var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0", "--environment=Development"]);
         builder.Logging.ClearProviders();
         builder.Services.AddFailover(options => options.DataDirectory = data.FullName)
             .AddElection("dispatcher", election => election.ProgressTimeout = TimeSpan.FromHours(1))

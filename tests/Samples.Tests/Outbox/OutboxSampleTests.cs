@@ -85,7 +85,8 @@ public sealed class OutboxSampleTests : IDisposable
     [InlineData("--ConnectionStrings:Postgres=postgres://localhost/shop", "Check ConnectionStrings:Postgres")]
     public async Task An_invalid_setting_is_named_and_stops_the_sample(string setting, string message)
     {
-        await using var replica = new OutboxReplica("web1", [Sqlite, $"--Failover:DataDirectory={_folder.PathOf("data")}", setting]);
+        using var stoppedVoter = new ReservedPort();
+        await using var replica = new OutboxReplica("web1", [Sqlite, $"--Failover:Join=127.0.0.1:{stoppedVoter.Number}", setting]);
 
         await replica.WaitForLogAsync(message);
         await replica.Process.Exited.SoonAsync();

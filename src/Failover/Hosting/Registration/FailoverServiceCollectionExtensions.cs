@@ -8,8 +8,9 @@ namespace Microsoft.Extensions.DependencyInjection;
 public static class FailoverServiceCollectionExtensions
 {
     /// <summary>
-    /// Adds Failover without reading any configuration. Repeated calls are cumulative. Unless another call lists the voters, the result is
-    /// a single-member cluster, and the host fails to start if its configuration has <c>Failover:Members</c> or <c>Failover:Join</c>.
+    /// Adds Failover without reading any configuration. Repeated calls are cumulative. Unless another call lists the voters, the host
+    /// starts only in the <c>Development</c> environment, as a single-member cluster, and only if its configuration has neither
+    /// <c>Failover:Members</c> nor <c>Failover:Join</c>.
     /// </summary>
     /// <param name="services">The service collection.</param>
     /// <example>

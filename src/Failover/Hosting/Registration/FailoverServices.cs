@@ -79,11 +79,10 @@ internal static class FailoverServices
     private static ClusterSettings CreateSettings(IServiceProvider provider, FailoverRegistrations registrations)
     {
         var options = provider.GetRequiredService<IOptions<FailoverOptions>>().Value;
-        var environment = provider.GetService<IHostEnvironment>();
-        var application = environment?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName;
+        var application = DefaultDirectory.ApplicationOf(provider.GetService<IHostEnvironment>());
         return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets, registrations.Groups)
         {
-            Advice = [.. ConfigurationAdvice.For(options, registrations, environment, provider.GetService<IConfiguration>())],
+            Advice = [.. ConfigurationAdvice.For(options, registrations, provider.GetService<IConfiguration>())],
             MaxStopTime = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });
     }

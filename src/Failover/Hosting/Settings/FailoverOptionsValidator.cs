@@ -22,6 +22,7 @@ internal sealed class FailoverOptionsValidator(
         var problems = new ConfigurationProblems(registrations.SectionPath);
         GeneralRules.Check(options, problems);
         MemberRules.Check(options, environment, problems);
+        DataDirectoryRule.Check(options, DefaultDirectory.ApplicationOf(environment), problems);
         TlsRules.Check(options, problems);
 
         AlertRules.Check(options.Alerts, problems);

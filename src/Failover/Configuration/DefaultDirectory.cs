@@ -1,0 +1,25 @@
+using Failover.Shared;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Configuration;
+
+/// <summary>Locates the data directory of a voter that has no <see cref="FailoverOptions.DataDirectory"/>.</summary>
+internal static class DefaultDirectory
+{
+    /// <summary>Returns the name under which an application's default directories are kept.</summary>
+    public static string ApplicationOf(IHostEnvironment? environment) =>
+        environment?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName;
+
+    /// <summary>Returns the path, which need not exist, or null if the user has no local application data folder.</summary>
+    public static string? Find(string application, string clusterId, string member)
+    {
+        var root = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
+        if (root.Length == 0)
+        {
+            return null;
+        }
+
+        var folder = string.Concat(application.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
+        return Path.Combine(root, "Failover", folder.Length == 0 ? "application" : folder, clusterId, member);
+    }
+}

@@ -1,0 +1,55 @@
+using Failover.Shared;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Configuration;
+
+/// <summary>Rejects a member that has neither <c>Join</c> nor <c>Members</c>, unless it is a trial or a test.</summary>
+internal static class MissingVotersRule
+{
+    public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
+    {
+        var (join, members) = (problems.Key(nameof(options.Join)), problems.Key(nameof(options.Members)));
+        var fix = options.IsHostedByCli
+            ? "Pass the addresses of the voters in --join, or list all voters in --members"
+            : "Set Join to the addresses of the voters, or list all voters in Members";
+        var search = SettingsSearch.Describe(options, environment);
+
+        // A name shows that other members are expected, so it is an error in every environment.
+        if (options.Member is { Length: > 0 } self)
+        {
+            problems.CheckName(nameof(options.Member), self, "a member's name");
+            if (NameSyntax.IsValid(self))
+            {
+                problems.Add(
+                    nameof(options.Member),
+                    self,
+                    $"{join} and {members} are not set, so this member would form a cluster of one and lead alongside the others. " +
+                    $"{fix}, including this one.{search}");
+            }
+
+            return;
+        }
+
+        // Services without an environment have no host, and only a host starts a member.
+        if (environment is not null && !environment.IsDevelopment() && !options.IsStandaloneForTest)
+        {
+            problems.Add(
+                nameof(options.Join),
+                null,
+                $"without it or {members}, every replica would form a cluster of one and lead at the same time. " +
+                $"{fix}.{search} {DescribeRunningAlone(options, problems)}");
+        }
+    }
+
+    /// <summary>The suggested name keeps the default directory, and so the terms, of an earlier run without settings.</summary>
+    private static string DescribeRunningAlone(FailoverOptions options, ConfigurationProblems problems)
+    {
+        const string Name = ClusterSettings.StandaloneMember;
+        const string Address = "127.0.0.1:7101";
+        const string Condition = "If the program never runs twice, not even during a deployment, it can be the only voter";
+        return options.IsHostedByCli
+            ? $"{Condition}: --member {Name} --members {Name}={Address}"
+            : $"For a trial, pass --environment Development, and in a test, call UseClusterOfOne. {Condition}: " +
+                $"{problems.Key(nameof(options.Member))}={Name} and {problems.Key(nameof(options.Members))}:{Name}={Address}";
+    }
+}

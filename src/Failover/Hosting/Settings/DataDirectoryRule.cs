@@ -1,0 +1,96 @@
+using Failover.Configuration;
+using Failover.Shared;
+using Failover.Storage;
+
+namespace Failover.Hosting;
+
+/// <summary>
+/// Requires a data directory of a voter on a network. Its default directory may be inside a container, which the next deployment
+/// replaces. A voter that already has data there keeps it.
+/// </summary>
+internal static class DataDirectoryRule
+{
+    private const string Standalone = ClusterSettings.StandaloneMember;
+
+    public static void Check(FailoverOptions options, string application, ConfigurationProblems problems)
+    {
+        if (options.DataDirectory is not null || !IsOnNetwork(options) || FindVoterName(options) is not { } self)
+        {
+            return;
+        }
+
+        var own = DefaultDirectory.Find(application, options.ClusterId, self);
+        if (own is not null && MayHoldData(own))
+        {
+            return;
+        }
+
+        var setting = options.IsHostedByCli ? "--data" : nameof(options.DataDirectory);
+        var fix = $"Set {setting} to such a directory.";
+        if (DefaultDirectory.Find(application, options.ClusterId, Standalone) is { } alone && CanTakeOver(alone, self))
+        {
+            fix = $"'{alone}' holds the terms of an earlier run without settings. To continue them, name that path in {setting} on one " +
+                "machine, and give each other voter an empty directory. If several machines ran alone, choose the one with the " +
+                "highest term.";
+        }
+        else if (own is not null)
+        {
+            fix += $" The default directory, '{own}', holds no data. If this voter has run before, in another container or under " +
+                "another account, first move its data into the new directory, or terms can restart at 1.";
+        }
+
+        problems.Add(
+            nameof(options.DataDirectory),
+            null,
+            $"a voter on a network needs a directory that survives restarts and deployments, which in a container is a volume. {fix}");
+    }
+
+    private static bool IsOnNetwork(FailoverOptions options) =>
+        MemberEntry.Read(options.Members).Select(member => member.Address).Append(options.ClusterAddress?.Trim())
+            .Any(text => text is not null && MemberAddress.TryParse(text, out var address, out _) && !address.IsLoopback)
+        || (options.ListenAddress is { } listen && MemberAddress.TryParseListen(listen, out var local, out _) && !local.IsLoopback);
+
+    /// <summary>
+    /// Returns null for a member that joins, which has no default directory. It also does so if a name is wrong, because the directory
+    /// of the right name may hold data, which a new directory would leave behind.
+    /// </summary>
+    private static string? FindVoterName(FailoverOptions options)
+    {
+        if (options.Join.Count > 0 || options.IsJoinEmpty || !NameSyntax.IsValid(options.ClusterId ?? ""))
+        {
+            return null;
+        }
+
+        if (options.Members.Count == 0)
+        {
+            return string.IsNullOrEmpty(options.Member) ? Standalone : null;
+        }
+
+        return MemberEntry.Read(options.Members).Select(member => member.Name)
+            .FirstOrDefault(name => name == options.Member && NameSyntax.IsValid(name));
+    }
+
+    private static bool MayHoldData(string path)
+    {
+        try
+        {
+            return new DirectoryFiles(path).FindStored().Count > 0;
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return false;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // Opening the directory reports the cause.
+            return Directory.Exists(path);
+        }
+    }
+
+    /// <summary>Another voter on this machine may already have taken the directory over.</summary>
+    private static bool CanTakeOver(string path, string self)
+    {
+        var owner = DataDirectory.FindOwner(path) ?? Standalone;
+        return MayHoldData(path) && (owner == Standalone || owner == self);
+    }
+}

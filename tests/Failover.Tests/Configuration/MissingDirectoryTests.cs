@@ -1,0 +1,121 @@
+using Failover.Configuration;
+using Failover.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace Failover.Tests.Configuration;
+
+/// <summary>A voter on a network that has no <c>DataDirectory</c>. No member starts, so the addresses are never used.</summary>
+public sealed class MissingDirectoryTests : IDisposable
+{
+    private const string Error = "Failover:DataDirectory = (not set): a voter on a network needs a directory that survives";
+
+    private static readonly (string, string?)[] Voter = [("Member", "n1"), ("Members", "n1=n1.example:7101,n2=n2.example:7101")];
+
+    private readonly string _application = $"failover-directory-tests-{Guid.NewGuid():N}";
+
+    public void Dispose()
+    {
+        var folder = Path.GetFullPath(Path.Combine(DefaultOf("n1"), "..", ".."));
+        if (Directory.Exists(folder))
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+    }
+
+    [Theory]
+    [InlineData("n1=n1.example:7101", "ListenAddress", "127.0.0.1:7101")]
+    [InlineData("n1=127.0.0.1:7101,n2=192.0.2.2:7101", "WarmUp", "false")]
+    [InlineData("n1=127.0.0.1:7101", "ListenAddress", "*:7101")]
+    [InlineData("n1=127.0.0.1:7101", "ClusterAddress", "n1.example:7101")]
+    [InlineData("n1=n1.example:7101", "Witness", "true")]
+    public void It_is_rejected_with_its_default_path_which_is_not_created(string members, string key, string value)
+    {
+        var error = Assert.Single(Errors(("Member", "n1"), ("Members", members), (key, value)));
+
+        Assert.StartsWith(Error, error, StringComparison.Ordinal);
+        Assert.Contains($"The default directory, '{DefaultOf("n1")}', holds no data.", error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(DefaultOf("n1")));
+    }
+
+    [Fact]
+    public void It_is_reported_with_the_other_invalid_settings() => Assert.Equal(
+        ["Failover:DataDirectory", "Failover:PolicyTimeout"],
+        Errors([.. Voter, ("PolicyTimeout", "00:00:00")]).Select(error => error.Split(' ')[0]));
+
+    [Fact]
+    public void An_empty_default_directory_is_not_enough()
+    {
+        Directory.CreateDirectory(DefaultOf("n1"));
+
+        Assert.StartsWith(Error, Assert.Single(Errors(Voter)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_voter_keeps_a_default_directory_that_holds_its_data()
+    {
+        Store(DefaultOf("n1"), "n1");
+
+        Assert.Equal(DefaultOf("n1"), Accept(Voter).DataDirectory);
+    }
+
+    /// <summary>Opening the directory reports the damage. A new directory would hide it.</summary>
+    [Fact]
+    public void A_voter_keeps_a_default_directory_whose_record_is_lost()
+    {
+        Store(DefaultOf("n1"), "n1");
+        File.Delete(new DirectoryFiles(DefaultOf("n1")).Record);
+
+        Assert.Equal(DefaultOf("n1"), Accept(Voter).DataDirectory);
+    }
+
+    [Theory]
+    [InlineData("local", true)]
+    [InlineData("n1", true)]
+    [InlineData("n2", false)]
+    public void The_directory_of_a_run_without_settings_is_named_unless_another_voter_has_taken_it(string owner, bool isNamed)
+    {
+        Store(DefaultOf("local"), owner);
+
+        var error = Assert.Single(Errors(Voter));
+
+        Assert.Equal(isNamed, error.Contains($"'{DefaultOf("local")}' holds the terms", StringComparison.Ordinal));
+        Assert.Equal(isNamed, error.Contains("name that path in DataDirectory on one machine", StringComparison.Ordinal));
+        Assert.Equal(!isNamed, error.Contains(DefaultOf("n1"), StringComparison.Ordinal));
+    }
+
+    /// <summary>The directory of the right name may hold data, which a new directory would leave behind.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData("n9")]
+    public void A_wrong_name_is_reported_alone(string member) => Assert.StartsWith(
+        "Failover:Member = ", Assert.Single(Errors(("Member", member), ("Members:n1", "n1.example:7101"))), StringComparison.Ordinal);
+
+    [Fact]
+    public void Voters_on_loopback_and_members_that_join_need_no_setting()
+    {
+        Assert.Equal(DefaultOf("n1"), Accept(("Member", "n1"), ("Members", "n1=localhost:7101,n2=[::1]:7102")).DataDirectory);
+        Assert.False(Accept(("Member", "web"), ("Join", "n1.example:7101"), ("ListenAddress", "*:7101")).CanVote);
+    }
+
+    private string DefaultOf(string member) =>
+        new ClusterSettings(new FailoverOptions { Member = member }, _application).DataDirectory;
+
+    private void Store(string directory, string member)
+    {
+        var settings = new ClusterSettings(new FailoverOptions { Member = member, DataDirectory = directory }, _application);
+        DataDirectory.Open(settings.ToConsensusSettings(settings.InitialVoters)).Dispose();
+    }
+
+    private IEnumerable<string> Errors(params (string Key, string? Value)[] settings) =>
+        Assert.Throws<OptionsValidationException>(() => Accept(settings)).Failures;
+
+    private ClusterSettings Accept(params (string Key, string? Value)[] settings)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new() { ApplicationName = _application });
+        builder.Services.AddFailover(OptionsTester.Section([.. settings, ("TrustNetwork", "true")]));
+        using var host = builder.Build();
+        return host.Services.GetRequiredService<ClusterSettings>();
+    }
+}

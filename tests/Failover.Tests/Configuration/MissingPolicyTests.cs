@@ -1,0 +1,86 @@
+using Failover.Configuration;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.Tests.Configuration;
+
+/// <summary>The ways in which an election can get settings for approvals, with and without a policy.</summary>
+public sealed class MissingPolicyTests
+{
+    private static readonly (string, string?) Approvals = ("Elections:orders:Promotion:Approvals", "2");
+
+    [Fact]
+    public void Elections_sets_and_groups_with_the_same_mistake_share_one_error()
+    {
+        using var provider = Provide(services => services.AddFailover()
+            .AddElection("orders", RequireTwo).AddPartitionSet("shards", 4, RequireTwo).AddElectionGroup("tenant", RequireTwo));
+
+        Assert.Equal(
+            "Failover:Elections:orders:Promotion:Policy = (not set): Approvals is set, but no promotion in orders, shards, tenant " +
+            "would wait for approval. Set Policy to operator-approved or automatic-within-limits. If promotions are meant to be " +
+            "automatic, remove Approvals, or set Policy to automatic.",
+            Assert.Single(OptionsTester.Errors(provider)));
+
+        static void RequireTwo(ElectionOptions election) => election.Promotion.Approvals = 2;
+    }
+
+    [Fact]
+    public void Binding_or_copying_the_default_does_not_set_the_policy()
+    {
+        var section = OptionsTester.Section(Approvals);
+        Action<IServiceCollection>[] setups =
+        [
+            services => services.AddFailover(section).Services.AddFailover(section),
+            services => services.AddFailover(options => section.Bind(options)),
+            services => services.AddFailover().Services.Configure<FailoverOptions>(section),
+            services => services.AddFailover(section).AddElection("orders", orders => orders.Promotion.Policy = new PromotionOptions().Policy),
+        ];
+
+        Assert.All(setups, setup =>
+        {
+            using var provider = Provide(setup);
+            Assert.Contains("Promotion:Policy = (not set)", Assert.Single(OptionsTester.Errors(provider)), StringComparison.Ordinal);
+        });
+    }
+
+    [Fact]
+    public void An_explicit_automatic_policy_causes_only_a_warning()
+    {
+        var section = OptionsTester.Section(Approvals);
+        var overridden = OptionsTester.Section(Approvals, ("Elections:orders:Promotion:Policy", "automatic"));
+        Action<IServiceCollection>[] setups =
+        [
+            services => services.AddFailover(overridden).Services.AddFailover(section),
+            services => services.AddFailover(options => overridden.Bind(options)),
+            services => services.AddFailover(section).AddElection("orders", orders => orders.Promotion.Policy = "automatic"),
+        ];
+
+        Assert.All(setups, setup =>
+        {
+            using var provider = Provide(setup);
+            Assert.Contains(
+                provider.GetRequiredService<ClusterSettings>().Advice,
+                advice => advice.Contains("Approvals has no effect", StringComparison.Ordinal));
+        });
+    }
+
+    [Fact]
+    public void An_empty_policy_is_not_a_choice() => Assert.Contains(
+        "Promotion:Policy = '': is not a policy",
+        Assert.Single(OptionsTester.Errors(Approvals, ("Elections:orders:Promotion:Policy", ""))),
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("Witness", "true")]
+    [InlineData("Candidate", "false")]
+    [InlineData("Elections:orders:Candidate", "false")]
+    public void A_member_that_cannot_lead_the_election_needs_no_policy(string key, string value) =>
+        Assert.Equal("n1", OptionsTester.Accept(Approvals, (key, value), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).Self);
+
+    private static ServiceProvider Provide(Action<IServiceCollection> register)
+    {
+        var services = new ServiceCollection();
+        register(services);
+        return services.BuildServiceProvider();
+    }
+}
