@@ -3,6 +3,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
+using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -15,6 +16,8 @@ internal sealed class CatchUp(
     Guid process,
     HistoryGuard history,
     ClusterStateMachine machine,
+    EpochRegistry epochs,
+    PeerRegistry peers,
     Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
     TimeProvider timeProvider,
     ILogger logger)
@@ -82,9 +85,17 @@ internal sealed class CatchUp(
                 return state.Snapshot;
             case HistoryVerdict.Undecided:
                 return null;
-            case HistoryVerdict.Unrelated when await IsOwnReplacementAsync(state.Replaced, cancellationToken).ConfigureAwait(false):
-                logger.BootstrappedByMistake(peer);
-                return state.Snapshot with { IsOtherHistory = true };
+            case HistoryVerdict.Unrelated when state.Missing is { } missing
+                && await HasBootstrappedAsAsync(missing, cancellationToken).ConfigureAwait(false):
+                if (IsAwaitedWithNewDirectory(missing) && !epochs.IsOutdated)
+                {
+                    logger.BootstrappedByMistake(peer);
+                    return state.Snapshot with { IsOtherHistory = true };
+                }
+
+                // Adopting the state would delete this log, and an operator may have started this cluster on purpose.
+                await DiskThreads.RunAsync(() => epochs.FailAsSecondCluster(peer)).ConfigureAwait(false);
+                break;
             case HistoryVerdict.Unrelated:
                 logger.UnrelatedHistory(peer, address);
                 break;
@@ -109,13 +120,20 @@ internal sealed class CatchUp(
     }
 
     /// <summary>
-    /// Whether this member bootstrapped alone on an empty disk, while the other cluster waits for exactly that disk. The name alone proves
-    /// nothing: the voter must have been replaced, have no session, and be recorded at the address of this process.
+    /// Whether an operator has replaced the voter by itself, and it has not returned since. The mark of a replacement is permanent, but
+    /// peers forget the voter's storage epoch with the replacement, and record one again when it returns.
     /// </summary>
-    private async Task<bool> IsOwnReplacementAsync(Voter? replaced, CancellationToken cancellationToken)
+    private bool IsAwaitedWithNewDirectory(Voter missing) => missing.RenewedIn > peers.LastGenerationWithOwnEpoch;
+
+    /// <summary>
+    /// Whether this member bootstrapped alone in the place of another cluster's voter. The name alone proves nothing: that voter must be
+    /// recorded at the address of this process.
+    /// </summary>
+    private async Task<bool> HasBootstrappedAsAsync(Voter missing, CancellationToken cancellationToken)
     {
-        var voters = current.Value.Members;
-        if (replaced is null || voters.Count > 1 || !MemberAddress.TryParse(replaced.Address, out var recorded, out _))
+        // The generation excludes a recovered voter, even if its state had not been loaded when the response arrived.
+        if (current.Value is not { Generation: VoterList.First, Members: { Count: 1 } voters }
+            || !MemberAddress.TryParse(missing.Address, out var recorded, out _))
         {
             return false;
         }

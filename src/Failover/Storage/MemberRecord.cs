@@ -18,13 +18,23 @@ internal sealed record MemberRecord(
     string[] Members,
     [property: JsonPropertyName("Marks")] StorageEpoch[] Epochs)
 {
+    /// <summary>
+    /// Stored in <see cref="OutdatedBy"/> in place of a peer's name, so that the first voter set's log is rejected if <c>voters</c> is
+    /// lost.
+    /// </summary>
+    public const string LaterVoterSet = "the list of members that was changed since";
+
     private const int MaxEpochs = 32;
 
     /// <summary>Exceeds the difference between the epochs that any two peers have recorded.</summary>
     private const long RejoinStep = 1_000;
 
-    /// <summary>The peer that has recorded a storage epoch which this directory never had, or null.</summary>
+    /// <summary>The peer that knows this member with data that this directory never had, or null.</summary>
     public string? OutdatedBy { get; init; }
+
+    /// <summary>Whether this member bootstrapped alone, although the cluster of <see cref="OutdatedBy"/> lists it.</summary>
+    [JsonIgnore]
+    public bool IsSecondCluster => this is { Members: [_], OutdatedBy: not (null or LaterVoterSet) };
 
     /// <summary>The single-member history from which this cluster bootstrapped, or null.</summary>
     public BootstrapHistory? History { get; init; }

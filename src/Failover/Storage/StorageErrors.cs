@@ -48,6 +48,24 @@ internal static class StorageErrors
         $"The data directory {directory} belongs to member '{owner.Member}' of cluster '{owner.ClusterId}', " +
         $"not to member '{self}' of cluster '{clusterId}'. Configure the directory that belongs to this member ({Setting}).");
 
+    /// <summary>The error for a directory whose record has <see cref="MemberRecord.OutdatedBy"/>.</summary>
+    public static DataDirectoryException Outdated(DirectoryFiles files, MemberRecord record)
+    {
+        const string procedure = "docs/operations/disaster-recovery.md#replace-a-lost-data-directory";
+        var (self, peer) = (record.Member, record.OutdatedBy);
+        var message = record.IsSecondCluster
+            ? $"The data directory {files.Root} holds a second cluster: '{self}' bootstrapped alone, but the cluster of member '{peer}' " +
+                "lists it as a voter. Both clusters could have a leader, so this member does not run. Its data is intact. If it has lost " +
+                $"its disk, replace Failover:Members with Failover:Join, set Failover:ListenAddress and {Setting}, run 'failover " +
+                $"members replace {self} {self} --reason TEXT' against the other cluster, move this directory aside, and start this " +
+                $"member again. See {procedure}. To keep this cluster instead, stop the other cluster's voters permanently, create the " +
+                $"empty file {files.Rejoin}, and start this member with only itself in Failover:Members."
+            : $"The data directory {files.Root} was rolled back: member '{peer}' has recorded a newer storage epoch for it. It was " +
+                "emptied, or replaced by an older copy, such as a backup. This member cannot start safely without its persisted Raft " +
+                $"state. For the recovery procedure, see {procedure}.";
+        return new DataDirectoryException(files.Root, files.Record, message);
+    }
+
     /// <summary>Creates the error for an unusable directory, with the cause and the fix.</summary>
     public static DataDirectoryException Unusable(string directory, Exception error) => new(
         directory,

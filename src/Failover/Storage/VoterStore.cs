@@ -11,9 +11,6 @@ namespace Failover.Storage;
 /// </summary>
 internal sealed class VoterStore(string path, string clusterId, string self) : IDisposable
 {
-    /// <summary>Stored in place of a peer's name, so that the first voter set's log is rejected if <c>voters</c> is lost.</summary>
-    private const string LaterVoterSet = "the list of members that was changed since";
-
     private readonly DirectoryFiles _files = new(path);
     private DirectoryLock? _lock;
 
@@ -25,7 +22,9 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// Whether the member is configured with <c>Join</c>. If not, <see cref="DataDirectory"/> checks the log of the first voter set,
     /// because a member that ran alone may be renamed.
     /// </param>
-    /// <exception cref="DataDirectoryException">The directory has another or an unknown owner, or it cannot be read.</exception>
+    /// <exception cref="DataDirectoryException">
+    /// The directory has another or an unknown owner, holds a second cluster, or cannot be read.
+    /// </exception>
     public void CheckOwner(bool isJoining)
     {
         try
@@ -47,6 +46,12 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
             if (!hasLaterSet && ReadRecord(_files) is null && (Directory.Exists(_files.Raft) || new SnapshotStore(_files.Snapshots).Exists))
             {
                 throw Damaged(_files.Record, "The directory holds a log, but the record of its owner is missing or damaged.");
+            }
+
+            // A joining member does not open this log, and would delete it on adopting the other cluster's voter set.
+            if (isJoining && !hasLaterSet && ReadRecord(_files) is { IsSecondCluster: true } record)
+            {
+                throw StorageErrors.Outdated(_files, record);
             }
         }
         catch (Exception error) when (StorageErrors.IsSystemError(error))
@@ -203,7 +208,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     {
         if (ReadRecord(_files) is { OutdatedBy: null } record)
         {
-            CheckedFile.Write(_files.Record, record with { OutdatedBy = LaterVoterSet }, ConsensusJson.Default.MemberRecord);
+            CheckedFile.Write(_files.Record, record with { OutdatedBy = MemberRecord.LaterVoterSet }, ConsensusJson.Default.MemberRecord);
         }
 
         var current = _files.LogOf(generation);

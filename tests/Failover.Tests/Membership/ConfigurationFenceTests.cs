@@ -89,6 +89,17 @@ public sealed class ConfigurationFenceTests
         Assert.True(state!.Snapshot.State.FirstSpan.Overlaps(received.FirstSpan));
     }
 
+    [Theory]
+    [InlineData(false, "a")]
+    [InlineData(true, null)]
+    public void Only_a_voter_can_report_that_this_member_is_missing_from_its_cluster(bool isNonVoter, string? missing)
+    {
+        _machine.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
+        var response = new StateUpdate { Snapshot = new EncodedState(_machine.State), IsNonVoter = isNonVoter };
+
+        Assert.Equal(missing, PeerState.Read(response, ClusterState.Initial, "a")!.Missing?.Name);
+    }
+
     private static byte[] Change(long generation, params ImmutableArray<string> members)
     {
         var by = new OperatorNote("ann", "a test", $"to {generation}", "password");

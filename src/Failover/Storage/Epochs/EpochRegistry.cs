@@ -62,6 +62,18 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
     }
 
+    /// <summary>Whether this member has failed because a peer knows a data directory that it no longer has.</summary>
+    public bool IsOutdated
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _isOutdated;
+            }
+        }
+    }
+
     /// <inheritdoc />
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
         Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Verified);
@@ -134,6 +146,33 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
                 using var scope = _lock.EnterScope();
                 return _directory == directory ? Receive(member, epochs) : EpochVerdict.Undecided;
             }));
+        }
+    }
+
+    /// <summary>
+    /// Fails a member that bootstrapped alone although the peer's cluster lists it as a voter, as if the peer had detected the rollback.
+    /// Does nothing if the directory is closed, or has gained other voters in the meantime. Writes to the disk.
+    /// </summary>
+    public void FailAsSecondCluster(string member)
+    {
+        lock (_lock)
+        {
+            if (_isOutdated || _directory is not { Record.Members: [_] } directory)
+            {
+                return;
+            }
+
+            _isOutdated = true;
+            try
+            {
+                // With this file, the next start would ignore the finding.
+                directory.EndRejoining();
+                MarkOutdated(directory, member);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                _fail(error);
+            }
         }
     }
 
@@ -261,10 +300,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             else if (!isKnown)
             {
                 _isOutdated = true;
-                _fail(directory.Outdated(member));
-
-                // Persist the finding, so that later starts also fail, even before a peer is reachable.
-                directory.UpdateRecord(record => record with { OutdatedBy = member });
+                MarkOutdated(directory, member);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -272,6 +308,14 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             _isOutdated = true;
             _fail(error);
         }
+    }
+
+    private void MarkOutdated(DataDirectory directory, string member)
+    {
+        _fail(directory.Outdated(member));
+
+        // Persist the finding, so that later starts also fail, even before a peer is reachable.
+        directory.UpdateRecord(record => record with { OutdatedBy = member });
     }
 
     private static void Rejoin(DataDirectory directory, StorageEpoch? beyond)
