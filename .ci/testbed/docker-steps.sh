@@ -73,6 +73,8 @@ test_docker() {
 
   # One of several machines, with each of the two images. Its peers do not exist, so it is live but not ready.
   on docker ip address add 10.0.0.1/32 dev lo
+  on docker failover certs n1=shop1.example --out certs
+  on docker install -D -m 400 -o 1654 -t /etc/shop/tls certs/{ca.crt,n1.crt,n1.key}
   on docker docker build --quiet -f deploy/docker/Dockerfile -t shop:v1 .
   on docker docker build --quiet -f deploy/docker/failover.Dockerfile -t failover:v1 .
   for image in shop:v1 failover:v1; do

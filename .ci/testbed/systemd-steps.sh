@@ -20,13 +20,16 @@ boot() {
   connect "$1" "${1#shop}"
 }
 
-# Stand-ins for the commands that need a terminal, a password or a server. The editor sets the member's name.
+# Stand-ins for the commands that need a terminal, a password or a server. The editor sets the member's name, and chooses
+# TrustNetwork, because the machines' network is isolated.
 create_operator_commands() {
   mkdir "$STATE/work/bin"
   cd "$STATE/work/bin"
   printf '#!/bin/sh\nexec "$@"\n' >sudo
-  # shellcheck disable=SC2016
-  printf '#!/bin/sh\nsed -i "s/Failover__Member=.*/Failover__Member=n$(hostname | tr -dc 0-9)/" "$1"\n' >sudoedit
+  cat >sudoedit <<'END'
+#!/bin/sh
+sed -i -e "s/Failover__Member=.*/Failover__Member=n$(hostname | tr -dc 0-9)/" -e 's/^#Failover__TrustNetwork=/Failover__TrustNetwork=/' "$1"
+END
   printf '#!/bin/sh\nexec /usr/bin/journalctl "$1" "$2" --lines 3\n' >journalctl
   cat >ssh <<END
 #!/bin/bash

@@ -3,8 +3,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
-using YamlDotNet.Core;
-using YamlDotNet.Serialization;
 
 namespace Samples.Tests.Deployment;
 
@@ -15,6 +13,10 @@ public sealed class DeploymentTests
     private const int ShutdownSeconds = 30;
 
     private static readonly string[] Names = ["n1", "n2", "n3"];
+
+    /// <summary>The settings that the Dockerfile gives every container.</summary>
+    private static readonly Dictionary<string, string> ImageEnvironment =
+        new() { ["Failover__ListenAddress"] = "*:7101", ["Failover__DataDirectory"] = "/data" };
 
     [Theory]
     [InlineData("shop.yaml")]
@@ -127,11 +129,10 @@ public sealed class DeploymentTests
     [Fact]
     public void Compose_starts_three_members_that_know_each_other()
     {
-        var parser = new MergingParser(new Parser(new StringReader(Deployments.Text("deploy/docker/compose.yaml"))));
-        var file = new DeserializerBuilder().IgnoreUnmatchedProperties().Build().Deserialize<ComposeFile>(parser);
+        var file = ComposeFile.Read();
 
         Deployments.AssertCluster([.. file.Services.Values.Select(service => Deployments.OptionsOf(
-            service.Environment.Append(KeyValuePair.Create("Failover__ListenAddress", "*:7101"))))]);
+            service.Environment.Concat(ImageEnvironment)))]);
         Assert.All(file.Services, service => Assert.Equal([$"{service.Key}:/data"], service.Value.Volumes));
 
         // One image for several services would be built by each of them at the same time.
@@ -151,10 +152,7 @@ public sealed class DeploymentTests
     [InlineData("failover.service", "/opt/failover/failover")]
     public async Task Systemd_accepts_the_unit_and_its_settings_make_a_member(string name, string program)
     {
-        var settings = Deployments.Text("deploy/systemd/member.env").Split('\n')
-            .Where(line => line.Contains('=', StringComparison.Ordinal) && !line.StartsWith('#'))
-            .Select(line => line.Split('=', 2))
-            .ToDictionary(parts => parts[0], parts => parts[1]);
+        var settings = Deployments.EnvironmentOfUnit(name, uncomment: "Failover__TrustNetwork");
         Deployments.AssertCluster([.. Names.Select(member =>
             Deployments.OptionsOf(new Dictionary<string, string>(settings) { ["Failover__Member"] = member }))]);
 
@@ -186,26 +184,5 @@ public sealed class DeploymentTests
 
         Assert.Empty(Deployments.OptionsOf(profiles["alone"]).Members);
         Deployments.AssertCluster([.. Names.Select(name => Deployments.OptionsOf(profiles[name]))]);
-    }
-
-    private sealed class ComposeFile
-    {
-        [YamlMember(Alias = "services")]
-        public Dictionary<string, ComposeService> Services { get; set; } = [];
-
-        [YamlMember(Alias = "volumes")]
-        public Dictionary<string, object?> Volumes { get; set; } = [];
-    }
-
-    private sealed class ComposeService
-    {
-        [YamlMember(Alias = "image")]
-        public string? Image { get; set; }
-
-        [YamlMember(Alias = "environment")]
-        public Dictionary<string, string> Environment { get; set; } = [];
-
-        [YamlMember(Alias = "volumes")]
-        public List<string> Volumes { get; set; } = [];
     }
 }

@@ -56,6 +56,19 @@ internal static class Deployments
     public static Dictionary<string, string> EnvironmentOfVoter(int pod) =>
         EnvironmentOf(PodOf("shop.yaml").Containers.Single(), $"shop-{pod}");
 
+    /// <summary>The variables of a systemd unit and <c>member.env</c>, in which an operator may have uncommented one line.</summary>
+    public static Dictionary<string, string> EnvironmentOfUnit(string unit, string? uncomment = null)
+    {
+        const string directive = "Environment=";
+        var own = Text($"deploy/systemd/{unit}").Split('\n')
+            .Where(line => line.StartsWith(directive, StringComparison.Ordinal))
+            .Select(line => line[directive.Length..].Replace("%S", "/var/lib", StringComparison.Ordinal));
+        var file = Text("deploy/systemd/member.env").Split('\n')
+            .Select(line => line.StartsWith($"#{uncomment}=", StringComparison.Ordinal) ? line[1..] : line)
+            .Where(line => line.Contains('=', StringComparison.Ordinal) && !line.StartsWith('#'));
+        return own.Concat(file).Select(line => line.Split('=', 2)).ToDictionary(parts => parts[0], parts => parts[1]);
+    }
+
     /// <summary>The pod template of a manifest's StatefulSet or Deployment.</summary>
     public static V1PodSpec PodOf(string manifest)
     {
