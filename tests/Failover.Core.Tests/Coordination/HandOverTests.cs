@@ -159,6 +159,101 @@ public sealed class HandOverTests
         Assert.Equal((OperatorOutcome.Conflict, "b can no longer be promoted: it has no session"), (answer.Outcome, answer.Message));
     }
 
+    [Fact]
+    public void A_new_coordinator_waits_for_a_late_target_and_promotes_no_other_member()
+    {
+        var coordinator = AwaitingB().Until(1_500);
+        Assert.Equal((true, "b", null), (coordinator.Log.Election.IsVacant, TargetOf(coordinator), coordinator.Log.Election.Request));
+
+        coordinator.SendHello("b");
+        coordinator.Until(2_500);
+
+        Assert.Equal((Id("b"), OperatorOutcome.Done), (coordinator.Log.Election.Leader, coordinator.Log.ResultOf("h").Outcome));
+    }
+
+    [Fact]
+    public void A_late_target_is_not_promoted_if_its_approval_no_longer_suffices()
+    {
+        var coordinator = AwaitingB().Until(1_000);
+        coordinator.Execute(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")), through: "a");
+
+        coordinator.SendHello("b");
+        coordinator.Until(2_000);
+
+        AssertAborted(coordinator, "its successor needs approval");
+    }
+
+    [Fact]
+    public void The_wait_for_a_late_target_ends_with_its_lease()
+    {
+        var coordinator = AwaitingB().Until(1_750);
+        Assert.Equal("b", TargetOf(coordinator));
+
+        AssertAborted(coordinator.Until(2_500), "it has no session");
+    }
+
+    [Fact]
+    public void The_wait_for_a_late_target_ends_with_the_timeout_of_the_handover()
+    {
+        var longLease = new Command.Register(Id("b"), []) { Lease = new LeaseRules(100_000, 0.02) };
+        var coordinator = AwaitingB(longLease).Until(59_000);
+        Assert.Equal("b", TargetOf(coordinator));
+
+        AssertAborted(coordinator.Until(61_000), "its successor was not promoted within 60 s");
+    }
+
+    [Fact]
+    public void The_wait_for_a_late_target_ends_when_its_crash_is_confirmed()
+    {
+        var coordinator = CoordinatorHarness.Settled(HandingOverToB());
+        coordinator.LoseConnections("b");
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
+        coordinator.CommitAll();
+        coordinator.Until(500);
+        Assert.Equal("b", TargetOf(coordinator));
+
+        coordinator.CompleteProbe(refused: true);
+        coordinator.CommitAll();
+
+        AssertAborted(coordinator, "it has no session");
+    }
+
+    [Fact]
+    public void The_wait_for_a_late_target_ends_when_it_is_drained()
+    {
+        var coordinator = AwaitingB().Until(1_000);
+        Assert.Equal("b", TargetOf(coordinator));
+
+        coordinator.Execute(new OperatorCommand.DrainMember("b", Operator("root", "d")), through: "a");
+
+        AssertAborted(coordinator, "b can no longer be promoted");
+    }
+
+    [Fact]
+    public void A_late_target_that_is_unhealthy_is_not_awaited() =>
+        AssertAborted(AwaitingB(new Command.SetFitness(Id("b"), "disk")).Until(500), "b can no longer be promoted");
+
+    private static string? TargetOf(CoordinatorHarness coordinator) => coordinator.Log.Election.HandOver?.Target;
+
+    private static void AssertAborted(CoordinatorHarness coordinator, string reason)
+    {
+        Assert.Equal((true, null), (coordinator.Log.Election.IsVacant, TargetOf(coordinator)));
+        Assert.Contains(reason, coordinator.Log.ResultOf("h").Message, StringComparison.Ordinal);
+    }
+
+    private static StateBuilder HandingOverToB() => LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h")));
+
+    /// <summary>A new coordinator, to which b has not reconnected, after a has released the leadership for a handover to b.</summary>
+    private static CoordinatorHarness AwaitingB(params Command[] earlier)
+    {
+        var log = HandingOverToB().Apply([.. earlier, new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0)]);
+        var coordinator = new CoordinatorHarness(log);
+        coordinator.Become();
+        coordinator.SendHello("a");
+        coordinator.SendHello("c");
+        return coordinator;
+    }
+
     private static CoordinatorHarness HandingOverToC(int? stopTimeoutMs)
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));

@@ -49,6 +49,12 @@ internal sealed class VacancyFilling(
             return;
         }
 
+        if (FindLateTarget(plan.State, election, ranking) is { } late)
+        {
+            _waiting[election.Name] = $"waiting for {late}, the target of the handover, to respond";
+            return;
+        }
+
         election = DropLostHandOver(plan, election, ranking);
         switch (Decide(plan.State, election, ranking))
         {
@@ -135,6 +141,22 @@ internal sealed class VacancyFilling(
     private bool AreAllVoters(Ranking ranking) =>
         ranking.Eligible.Count == context.Voters.Count
         && ranking.Eligible.All(candidate => context.Voters.Contains(candidate.Session.Member));
+
+    /// <summary>
+    /// Returns the target of a handover if it is only late, because aborting would discard the approval. The wait ends when the target's
+    /// lease expires or the handover times out.
+    /// </summary>
+    private static string? FindLateTarget(ClusterState state, ElectionState election, Ranking ranking)
+    {
+        if (election is not { HandOver.Target: { } target, Policy.Name: not PromotionPolicy.AutomaticName })
+        {
+            return null;
+        }
+
+        // The ranking reports lateness first, which would hide that the target is also drained or unhealthy.
+        var isLate = Ineligibility.IsLate(ranking.FindExclusion(target)?.Why.Reason);
+        return isLate && Eligibility.Check(state, election, target) is null ? target : null;
+    }
 
     /// <summary>
     /// Unless the policy is automatic, aborts a handover whose target is no longer eligible, because no other member was approved.
