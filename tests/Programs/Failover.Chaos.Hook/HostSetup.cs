@@ -31,6 +31,7 @@ internal sealed class HostSetup(MemberControl control) : IObserver<DiagnosticLis
         {
             case IHostBuilder builder:
                 builder.ConfigureServices(AddOperators);
+                builder.ConfigureServices(AddSlowStop);
                 break;
             case IHost host:
                 TokenMonitor.Start(host.Services.GetRequiredKeyedService<ILeaderElection>(Election), control);
@@ -44,6 +45,14 @@ internal sealed class HostSetup(MemberControl control) : IObserver<DiagnosticLis
 
     public void OnError(Exception error)
     {
+    }
+
+    private static void AddSlowStop(HostBuilderContext context, IServiceCollection services)
+    {
+        if (context.Configuration[SlowStoppingService.Setting] is not null)
+        {
+            services.AddFailover().AddLeaderService<SlowStoppingService>(Election);
+        }
     }
 
     private static void AddOperators(IServiceCollection services)
