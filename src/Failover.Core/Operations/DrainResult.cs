@@ -4,7 +4,8 @@ namespace Failover.Operations;
 /// <param name="Key">The command's idempotency key.</param>
 /// <param name="Outcome">
 /// The outcome. <see cref="OperatorOutcome.Done"/> means that the member is drained, unless <see cref="Handovers"/> is awaiting approval.
-/// A drain that approves its handovers is done only if it has left no election without a leader.
+/// A drain that approves its handovers is done only if another member leads every election that this member led last and whose successor
+/// may need approval. Paused elections do not count, nor do vacant ones without a running candidate.
 /// </param>
 /// <param name="Message">What the command did, or why it failed, as a sentence without a final period.</param>
 public sealed record DrainResult(string Key, OperatorOutcome Outcome, string Message)

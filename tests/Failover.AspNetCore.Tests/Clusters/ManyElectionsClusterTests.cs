@@ -90,6 +90,20 @@ public sealed class ManyElectionsClusterTests
         Assert.Single(audit, record => record.Verb == "pause-refused");
     }
 
+    [Fact]
+    public async Task An_approved_drain_without_a_standby_returns_409_but_its_dry_run_succeeds()
+    {
+        await using var cluster = await StartAsync(elections: 1, approvals: 1);
+        await PostAsync(cluster, "n1", "members/n2/drain", Approval);
+        await PostAsync(cluster, "n1", "members/n3/drain", Approval);
+
+        await PostAsync(cluster, "n1", "members/n1/drain", new { reason = "kernel", approve = true, dryRun = true });
+        var (status, problem) = await cluster.PostAsync("n1", "members/n1/drain", Approval);
+
+        Assert.Equal((409, "n1 1", false), (status, Loads(cluster), IsDrained(cluster)));
+        Assert.Contains("failover explain e0 --member n1", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
     [CiFact]
     public async Task Approving_1024_requests_takes_few_log_entries_and_a_sink_gets_every_record()
     {

@@ -97,15 +97,53 @@ public sealed class SelectorTests : IAsyncLifetime, IDisposable
         Assert.Equal(Partitions, await CountAsync("elections --member w2 --state led"));
     }
 
+    [Fact]
+    public async Task An_approved_drain_without_a_standby_exits_with_4_and_its_advice_works()
+    {
+        const string Drain = "drain w1 --reason x --approve";
+        await _workers[1].StopAsync(TestContext.Current.CancellationToken);
+        await Eventually.TrueAsync("w2 has left", async () => (await RunAsync($"{Drain} --dry-run"))
+            .Contains("the drain fails while", StringComparison.Ordinal));
+
+        var advice = CommandsIn(await RunAsync(Drain, exitCode: 4));
+
+        Assert.Equal(["explain orders --member w1", "pause orders --member w1 --reason TEXT"], advice);
+        await RunAsync(advice[0]);
+        await RunAsync(advice[1]);
+        Assert.Contains("w1 is drained; it still leads orders.0, ", await RunAsync(Drain), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_repeated_drain_exits_with_4_until_its_advice_has_filled_the_vacancy()
+    {
+        const string Drain = "drain w1 --reason x --approve --idempotency-key patch";
+        await RunAsync("resign orders.0 --reason x");
+
+        await RunAsync(Drain, exitCode: 4);
+        await RunAsync(Assert.Single(CommandsIn(await RunAsync(Drain, exitCode: 4))));
+
+        await RunAsync(Drain);
+        Assert.Equal(Partitions, await CountAsync("elections --member w2 --state led"));
+    }
+
+    /// <summary>The arguments of the commands that a message quotes. The output may be wrapped.</summary>
+    private static string[] CommandsIn(string message) =>
+    [
+        .. message.Split('\'')
+            .Select(part => part.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
+            .Where(words => words is ["failover", ..])
+            .Select(words => string.Join(' ', words[1..])),
+    ];
+
     private static string TokenOf(string user) => $"the-own-token-of-{user}";
 
-    /// <summary>Runs a command at a terminal, confirms any prompt, and returns the output.</summary>
+    /// <summary>Runs a command at a terminal, confirms any prompt, and returns the output, with the errors if it fails.</summary>
     private async Task<string> RunAsync(string line, string user = "alice", int exitCode = 0)
     {
         var tool = new Tool { Answer = "y" }.With("FAILOVER_SERVERS", Url).With("FAILOVER_TOKEN", TokenOf(user));
         var actual = await tool.RunAsync(line.Split(' '));
         Assert.True(actual == exitCode, $"'{line}' exited with {actual}:\n{tool.Out.Text}{tool.Error.Text}");
-        return tool.Out.Text;
+        return exitCode == 0 ? tool.Out.Text : tool.Out.Text + tool.Error.Text;
     }
 
     private async Task<int> CountAsync(string line, Func<JsonNode, bool>? condition = null) =>

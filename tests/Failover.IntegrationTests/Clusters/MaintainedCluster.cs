@@ -12,17 +12,21 @@ internal sealed class MaintainedCluster : IAsyncDisposable
 {
     public const string Group = "tenant";
 
+    /// <summary>The name of a custom policy that allows every promotion.</summary>
+    public const string CustomPolicy = "custom";
+
     private static readonly string[] Replicas = ["w1", "w2", "w3"];
 
     private readonly Brake _brake = new();
     private bool _isReplica;
 
-    private MaintainedCluster(int singles, int partitions, int approvals, bool hasServices)
+    private MaintainedCluster(int singles, int partitions, int approvals, bool hasServices, TimeSpan lease)
     {
         Members = new TestCluster(1, Configure, Tune) { Patience = TimeSpan.FromMinutes(3) };
 
         void Configure(IFailoverBuilder failover)
         {
+            failover.AddPromotionPolicy<Allows>(CustomPolicy);
             if (!_isReplica)
             {
                 return;
@@ -56,10 +60,13 @@ internal sealed class MaintainedCluster : IAsyncDisposable
             }
         }
 
-        static void Tune(FailoverOptions options)
+        void Tune(FailoverOptions options)
         {
             TolerantTimings.Apply(options);
-            options.LeaseDuration = TimeSpan.FromMinutes(1);
+            options.LeaseDuration = lease;
+
+            // Only w3 is in another zone.
+            options.Labels["zone"] = options.Member == "w3" ? "b" : "a";
             options.Quarantine.AfterResignation = TimeSpan.FromSeconds(1);
         }
     }
@@ -81,9 +88,9 @@ internal sealed class MaintainedCluster : IAsyncDisposable
 
     /// <summary>Starts the cluster. With no approvals, the policy is automatic.</summary>
     public static async Task<MaintainedCluster> StartAsync(
-        int singles = 0, int keys = 0, int partitions = 0, int approvals = 2, bool hasServices = true)
+        int singles = 0, int keys = 0, int partitions = 0, int approvals = 2, bool hasServices = true, TimeSpan? lease = null)
     {
-        var cluster = new MaintainedCluster(singles, partitions, approvals, hasServices);
+        var cluster = new MaintainedCluster(singles, partitions, approvals, hasServices, lease ?? TimeSpan.FromMinutes(1));
         try
         {
             await cluster.Members.StartAsync();
@@ -107,6 +114,30 @@ internal sealed class MaintainedCluster : IAsyncDisposable
     }
 
     public static OperatorNote Note(string actor) => new(actor, "kernel", Guid.NewGuid().ToString("N"), "token");
+
+    public static PromotionPolicy PolicyOf(string name, bool automaticHandover = false) =>
+        new(name, MostPromotions: name == PromotionPolicy.WithinLimitsName ? 3 : null) { AutomaticHandover = automaticHandover };
+
+    public Task SetPolicyAsync(string election, PromotionPolicy policy) =>
+        ExecuteAsync(new OperatorCommand.SetPolicy(election, policy, Note("root")));
+
+    /// <summary>Stops the replicas in that order, and waits until their sessions have ended.</summary>
+    public async Task StopAsync(params string[] replicas)
+    {
+        foreach (var replica in replicas)
+        {
+            await Members.StopAsync(replica);
+            await WaitUntilAsync(() => Operations.Status.Members.All(member => member.Name != replica || member.Session is null));
+        }
+    }
+
+    /// <summary>Starts a stopped replica again, with its elections.</summary>
+    public async Task RejoinAsync(string replica)
+    {
+        _isReplica = true;
+        await Members.JoinAsync(replica);
+        _isReplica = false;
+    }
 
     public Task<DrainResult> DrainAsync(string actor, string server = "n1", bool dryRun = false, string? expectedPlan = null) =>
         Members[server].Operations().DrainAsync(
@@ -187,6 +218,12 @@ internal sealed class MaintainedCluster : IAsyncDisposable
             await WaitUntilAsync(() => Operations.FindElection($"{Group}~{key}") is { Leader: not null } election
                 && election.Candidates.Any(candidate => candidate.Member == replica));
         }
+    }
+
+    private sealed class Allows : IPromotionPolicy
+    {
+        public ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken) =>
+            ValueTask.FromResult(PromotionVerdict.Promote());
     }
 
     private sealed class Brake

@@ -83,14 +83,14 @@ public sealed class StartingReplicaTests : IDisposable
         await StartLeaderAndStandbyAsync(cluster);
         await cluster.WaitForLeaderAsync("billing");
         await JoinColdAsync(cluster, "c", "billing");
-        const string Problem = "c is unhealthy and no other member can take over billing";
+        const string Problem = "no other member can take over billing";
 
         var previewWithMove = await DrainAsync(cluster, dryRun: true);
         var rejected = await DrainAsync(cluster);
         var previewWithoutMove = await DrainAsync(cluster, dryRun: true);
 
         Assert.Equal(OperatorOutcome.Conflict, rejected.Outcome);
-        Assert.Equal($"a is not drained, because {Problem}; repeat the command when a successor is healthy", rejected.Message);
+        Assert.StartsWith($"a is not drained, because {Problem}. See why with ", rejected.Message, StringComparison.Ordinal);
         Assert.All([previewWithMove, previewWithoutMove], preview =>
         {
             Assert.Equal(OperatorOutcome.Done, preview.Outcome);
@@ -116,7 +116,7 @@ public sealed class StartingReplicaTests : IDisposable
         var approved = await DrainAsync(cluster);
 
         Assert.Equal((OperatorOutcome.Done, OperatorOutcome.Conflict), (plain.Outcome, approved.Outcome));
-        Assert.Matches("^a was already drained, but b is unhealthy .*; undrain a ", approved.Message);
+        Assert.Matches("^a is drained, but no other member can take over .* Run 'failover undrain a' ", approved.Message);
     }
 
     [Fact]

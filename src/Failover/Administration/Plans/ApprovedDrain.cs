@@ -7,7 +7,7 @@ namespace Failover.Administration;
 
 /// <summary>
 /// Hands over the leaderships that a drain would leave waiting for approval, and then drains the member. Until then it can take new keys,
-/// which are moved in further rounds, or get their successors after the drain.
+/// which are moved in further rounds, or get their successors after the drain. <see cref="DrainAftermath"/> decides the result.
 /// </summary>
 internal sealed class ApprovedDrain(
     IPlanOperations operations, ClusterFeed feed, OperatorCommand.DrainMember command, TimeSpan timeout, TimeProvider time)
@@ -34,7 +34,9 @@ internal sealed class ApprovedDrain(
         // An invalid command is rejected, and a retry returns its stored result. Neither may move a leadership.
         if (command.FindProblem() is not null || (!command.DryRun && feed.State.Results.ContainsKey(command.By.Key)))
         {
-            return Conclude(await ExecuteAsync(command, cancellationToken).ConfigureAwait(false));
+            var stored = await ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
+            var isInEffect = stored.Outcome == OperatorOutcome.Done && feed.State.Members.GetValueOrDefault(Member)?.Drained is not null;
+            return isInEffect ? await ConcludeAsync(stored, cancellationToken).ConfigureAwait(false) : stored;
         }
 
         if (PlanApprovals.WhyNotApprover(command.By) is { } problem)
@@ -66,7 +68,7 @@ internal sealed class ApprovedDrain(
         return result with { Handovers = decision.Report with { Moves = tried, Remaining = _moves.Count - tried.Length } };
     }
 
-    private static string List(IEnumerable<string> elections) => OperatorRules.List([.. elections.Take(11).Select(ElectionNames.Display)]);
+    private static bool IsKey(string election) => NameSyntax.GroupOf(election) is not null;
 
     private DrainResult Describe(DrainResult expected, PlanDecision decision)
     {
@@ -76,7 +78,9 @@ internal sealed class ApprovedDrain(
             return Fail(OperatorOutcome.Stale, $"nothing was approved: {change}; review it again") with { Field = "expectedPlan" };
         }
 
-        var warning = DescribeUnhealthyStandbys(feed.State) is { } problem ? $"; however, the drain fails while {problem}" : "";
+        var warning = decision.Plan.WithoutStandby is [_, ..] missing
+            ? $"; however, the drain fails while {DrainTexts.NoSuccessor(missing)}"
+            : "";
         if (report.Moves.Count == 0)
         {
             return expected with { Message = expected.Message + warning };
@@ -96,52 +100,68 @@ internal sealed class ApprovedDrain(
     private async Task<DrainResult?> HandOverAsync(PlanDecision decision, CancellationToken cancellationToken)
     {
         var handovers = new ApprovedHandovers(operations, feed, decision.Approvals, _scope.Subject, timeout, time);
-        var moves = decision.Plan.Moves;
-        for (var round = 1; round <= MaxRounds && moves.Length > 0; round++)
+        var plan = decision.Plan;
+        for (var round = 1; round <= MaxRounds && plan is not { Moves: [], WithoutStandby: [] }; round++)
         {
-            _moves.AddRange(await handovers.RunAsync(moves, MaxAtOnce, cancellationToken).ConfigureAwait(false));
+            _moves.AddRange(await handovers.RunAsync(plan.Moves, MaxAtOnce, cancellationToken).ConfigureAwait(false));
             if (_moves.Find(move => move.Outcome is not (null or OperatorOutcome.Done)) is { } failed)
             {
-                var isUncertain = failed.Outcome is OperatorOutcome.Unavailable or OperatorOutcome.Unknown;
-                return Fail(
-                    isUncertain ? OperatorOutcome.Unknown : OperatorOutcome.Conflict,
-                    $"{Member} is not drained, because only {CountDone()} of {CountText.Of(_moves.Count, "handover")} completed; " +
-                    $"repeat the command. The first failure was in {ElectionNames.Display(failed.Election)}: {failed.Problem}");
+                return DescribeFailedMove(decision, failed);
+            }
+
+            // The members read their lists at different times, so a key lacks a standby only once it has had time to gain one.
+            var awaited = plan.WithoutStandby.ToHashSet();
+            if (awaited.All(IsKey))
+            {
+                await WaitWhileAsync(state => awaited.Any(key => LacksStandby(state, key)), cancellationToken).ConfigureAwait(false);
             }
 
             try
             {
-                moves = (await Builder.BuildAsync(feed.State, int.MaxValue, cancellationToken).ConfigureAwait(false)).Moves;
+                plan = await Builder.BuildAsync(feed.State, int.MaxValue, cancellationToken).ConfigureAwait(false);
             }
             catch (FailoverException error)
             {
                 return Fail(OperatorOutcome.Unknown, $"{Member} is not drained yet; repeat the command. {error.Message.TrimEnd('.')}");
             }
 
-            string[] uncovered = [.. moves.Where(move => !decision.Covers(move)).Select(move => move.Move.Election)];
+            // A drained member would release these as soon as a standby appears, when this command can no longer approve it.
+            if (plan.WithoutStandby.Any(name => !IsKey(name) || awaited.Contains(name)))
+            {
+                return Fail(OperatorOutcome.Conflict, DrainTexts.MissingStandby(feed.State, Member, plan.WithoutStandby));
+            }
+
+            string[] uncovered = [.. plan.Moves.Where(move => !decision.Covers(move)).Select(move => move.Move.Election)];
             if (uncovered.Length > 0)
             {
                 return Fail(
                     OperatorOutcome.Conflict,
-                    $"{Member} is not drained, because the approved plan does not cover {List(uncovered)}; repeat the command");
+                    $"{Member} is not drained, because the approved plan does not cover {DrainTexts.List(uncovered)}; repeat the command");
             }
         }
 
         return null;
     }
 
+    private bool LacksStandby(ClusterState state, string key) =>
+        state.Elections.TryGetValue(key, out var election) && !DrainAftermath.HasSuccessor(state, election, Member);
+
+    private DrainResult DescribeFailedMove(PlanDecision decision, BalanceMove failed)
+    {
+        // A repetition completes the resignations of several operators, but cannot resume an aborted handover.
+        var needsApproval = decision.Plan.ApprovalsNeeded <= 1
+            && DrainAftermath.FindUnmoved(feed.State, Member).Any(election => election is { IsVacant: true, HandOver: null });
+        var step = needsApproval ? $"restart the work with 'failover approve --member {Member}', and " : "";
+        var isUncertain = failed.Outcome is OperatorOutcome.Unavailable or OperatorOutcome.Unknown;
+        return Fail(
+            isUncertain ? OperatorOutcome.Unknown : OperatorOutcome.Conflict,
+            $"{Member} is not drained, because only {CountDone()} of {CountText.Of(_moves.Count, "handover")} completed; " +
+            $"{step}repeat the command. The first failure was in {ElectionNames.Display(failed.Election)}: {failed.Problem}");
+    }
+
     private async Task<DrainResult> DrainAsync(PlanDecision decision, CancellationToken cancellationToken)
     {
         var before = feed.State;
-        if (DescribeUnhealthyStandbys(before) is { } problem)
-        {
-            var message = before.Members[Member].Drained is null
-                ? $"{Member} is not drained, because {problem}; repeat the command when a successor is healthy"
-                : $"{Member} was already drained, but {problem}; undrain {Member} to keep the work running, " +
-                    "and repeat the command when a successor is healthy";
-            return Fail(OperatorOutcome.Conflict, message);
-        }
-
         var result = await ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
         if (result.Outcome != OperatorOutcome.Done)
         {
@@ -154,10 +174,12 @@ internal sealed class ApprovedDrain(
         }
         catch (FailoverException error)
         {
-            return Fail(OperatorOutcome.Unknown, $"{Member} is drained, but may have left a vacancy. {error.Message.TrimEnd('.')}");
+            return Fail(
+                OperatorOutcome.Unknown,
+                $"{Member} is drained, but may have left a vacancy; repeat the command. {error.Message.TrimEnd('.')}");
         }
 
-        return Conclude(result);
+        return await ConcludeAsync(result, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -198,7 +220,7 @@ internal sealed class ApprovedDrain(
 
         bool IsOpen(ElectionState election)
         {
-            if (!DrainAftermath.IsToBeReleased(election, Member) && !DrainAftermath.IsReleased(election, Member))
+            if (!IsReleasedByDrain(election))
             {
                 return false;
             }
@@ -210,63 +232,63 @@ internal sealed class ApprovedDrain(
         }
     }
 
-    /// <summary>Replaces the recorded result, which only predicts the vacancies, with what has happened.</summary>
-    private DrainResult Conclude(DrainResult result)
+    /// <summary>Whether the drain releases the election, or has released it. The approvals cover no other vacancy.</summary>
+    private bool IsReleasedByDrain(ElectionState election)
     {
-        var state = feed.State;
-        if (result.Outcome != OperatorOutcome.Done || state.Members.GetValueOrDefault(Member)?.Drained is null)
+        if (!ApprovalRules.MayRequireApproval(election.Policy))
         {
-            return result;
+            return false;
         }
 
-        var vacant = DrainAftermath.FindVacancies(state, _scope);
+        return election.IsVacant
+            ? election is { IsAbandoned: false, Cause: VacancyCause.HandedOver } && PlanTexts.IsDrainRelease(election.Reason, Member)
+            : election is { Pause: null, IsForced: false } && election.Leader?.Member == Member;
+    }
+
+    /// <summary>Replaces the recorded result, which only predicts the vacancies, with what has happened.</summary>
+    private async Task<DrainResult> ConcludeAsync(DrainResult result, CancellationToken cancellationToken)
+    {
+        var state = await WaitWhileAsync(IsAnyMoving, cancellationToken).ConfigureAwait(false);
+        var unmoved = DrainAftermath.FindUnmoved(state, Member);
+        if (unmoved.Length == 0)
+        {
+            var completed = _moves.Count == 0 ? "" : $"{CountText.Of(CountDone(), "handover")} completed; ";
+            return result with { Message = $"{completed}{Member} is drained{DrainTexts.Kept(DrainAftermath.FindKept(state, Member))}" };
+        }
+
+        ElectionState[] vacant = [.. unmoved.Where(election => election is { IsVacant: true, HandOver: null })];
         if (vacant.Length > 0)
         {
-            return Fail(
-                OperatorOutcome.Conflict,
-                $"{Member} is drained, but that leaves {CountText.Of(vacant.Length, "election")} without a leader: {List(vacant)}. " +
-                $"Review and decide with 'failover approve --member {Member}'");
+            return Fail(OperatorOutcome.Conflict, DrainTexts.Vacancies(state, Member, vacant));
         }
 
-        var completed = _moves.Count == 0 ? "" : $"{CountText.Of(CountDone(), "handover")} completed; ";
-        string[] kept = [.. OperatorRules.LeftVacantBy(state, Member).Union(FindLedWithoutSuccessor(state))];
-        var warning = kept.Length == 0 ? "" : $"; it still leads {List(kept)}, where a successor may need approval later";
-        return result with { Message = $"{completed}{Member} is drained{warning}" };
+        string[] kept = [.. unmoved.Where(election => !DrainAftermath.IsMoving(state, election, Member)).Select(election => election.Name)];
+        if (kept.Length > 0)
+        {
+            return Fail(OperatorOutcome.Conflict, DrainTexts.MissingStandby(state, Member, kept));
+        }
+
+        // The CLI repeats a command whose outcome is unknown, and so waits for work that is slow to stop.
+        var moving = DrainTexts.List(unmoved.Select(election => election.Name));
+        return Fail(OperatorOutcome.Unknown, $"{Member} is drained, but is still handing over {moving}; repeat the command to wait");
+
+        bool IsAnyMoving(ClusterState current) =>
+            DrainAftermath.FindUnmoved(current, Member).Any(election => DrainAftermath.IsMoving(current, election, Member));
     }
 
-    /// <summary>
-    /// Names the elections that wait for an unhealthy successor, or returns null. A drained member would release them as soon as that
-    /// successor is healthy, when this command can no longer approve it.
-    /// </summary>
-    private string? DescribeUnhealthyStandbys(ClusterState state)
+    /// <summary>Waits while the condition holds, at most for <see cref="ApprovedHandovers.KeyChangeTime"/>. Returns the state.</summary>
+    private async Task<ClusterState> WaitWhileAsync(Func<ClusterState, bool> condition, CancellationToken cancellationToken)
     {
-        List<string> elections = [];
-        var standbys = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var name in OperatorRules.LeftVacantBy(state, Member).Intersect(FindLedWithoutSuccessor(state)))
+        var started = time.GetTimestamp();
+        var state = feed.State;
+        while (condition(state) && time.GetElapsedTime(started) < ApprovedHandovers.KeyChangeTime)
         {
-            var election = state.Elections[name];
-            var unhealthy = election.Candidates.Keys
-                .Where(other => other != Member && Eligibility.Check(state, election, other) is { Reason: IneligibilityReason.Unfit })
-                .ToArray();
-            if (unhealthy.Length > 0)
-            {
-                elections.Add(name);
-                standbys.UnionWith(unhealthy);
-            }
+            await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(false);
+            state = feed.State;
         }
 
-        if (elections.Count == 0)
-        {
-            return null;
-        }
-
-        var verb = standbys.Count == 1 ? "is" : "are";
-        return $"{OperatorRules.List([.. standbys])} {verb} unhealthy and no other member can take over {List(elections)}";
+        return state;
     }
-
-    private IEnumerable<string> FindLedWithoutSuccessor(ClusterState state) => state.Elections.Values
-        .Where(election => DrainAftermath.IsToBeReleased(election, Member) && !DrainAftermath.HasSuccessor(state, election, Member))
-        .Select(election => election.Name);
 
     private int CountDone() => _moves.Count(move => move.Outcome == OperatorOutcome.Done);
 

@@ -1,34 +1,44 @@
 using Failover.Elections;
+using Failover.Operations;
 using Failover.Shared;
 
 namespace Failover.Administration;
 
-/// <summary>Determines what a drain has done to the elections that no approved handover moved before it. Pure.</summary>
+/// <summary>Checks the outcome of an approved drain. It ignores the causes, so every repetition gets the same result. Pure.</summary>
 internal static class DrainAftermath
 {
-    /// <summary>Whether the election has no leader because its last leader was drained, and may need approval to get one.</summary>
-    public static bool IsReleased(ElectionState election, string member) =>
-        election is { IsVacant: true, IsAbandoned: false, Cause: VacancyCause.HandedOver }
-        && ApprovalRules.MayRequireApproval(election.Policy)
-        && PlanTexts.IsDrainRelease(election.Reason, member);
+    /// <summary>Whether the successor of a drained leader may need approval.</summary>
+    public static bool IsGuarded(PromotionPolicy policy) =>
+        ApprovalRules.MayRequireApproval(policy) && policy is not { Name: PromotionPolicy.OperatorApprovedName, AutomaticHandover: true };
 
-    /// <summary>Whether the drained member must still release an election that may then need approval.</summary>
-    public static bool IsToBeReleased(ElectionState election, string member) =>
-        election is { Pause: null, IsForced: false }
-        && election.Leader?.Member == member
-        && ApprovalRules.MayRequireApproval(election.Policy);
+    /// <summary>
+    /// Returns the guarded elections that the member leads or led last. The drain succeeds only if there are none. Those that are paused,
+    /// or vacant without a running candidate, do not count.
+    /// </summary>
+    public static ElectionState[] FindUnmoved(ClusterState state, string member) =>
+    [
+        .. state.Elections.Values.Where(election => election.Last?.Leader.Member == member
+            && IsGuarded(election.Policy)
+            && election.Pause is null
+            && (!election.IsVacant || election.Candidates.Values.Any(state.IsLive))),
+    ];
+
+    /// <summary>Returns the elections that the member keeps leading although it is drained, under any policy.</summary>
+    public static ElectionState[] FindKept(ClusterState state, string member) =>
+    [
+        .. state.Elections.Values.Where(election => election.Leader?.Member == member
+            && election.HandOver is null
+            && (election.Pause is not null || !HasSuccessor(state, election, member))),
+    ];
+
+    /// <summary>Whether an unmoved election of a drained member may still move, or be removed, without a further command.</summary>
+    public static bool IsMoving(ClusterState state, ElectionState election, string member)
+    {
+        // The members leave a deleted key at different times.
+        var hasLeftKey = NameSyntax.GroupOf(election.Name) is not null && !election.Candidates.ContainsKey(member);
+        return hasLeftKey || election.HandOver is not null || (election.Request is null && HasSuccessor(state, election, member));
+    }
 
     public static bool HasSuccessor(ClusterState state, ElectionState election, string member) =>
         MovePlanner.FindSuccessors(state, election).Any(successor => successor != member);
-
-    /// <summary>Returns the elections that the drain has left without a leader, or will as soon as their services have stopped.</summary>
-    public static string[] FindVacancies(ClusterState state, PlanScope scope)
-    {
-        var member = scope.Drained!;
-        var pending = OperatorRules.LeftVacantBy(state, member).Select(name => state.Elections[name])
-            .Where(election => election.HandOver is null && IsToBeReleased(election, member) && HasSuccessor(state, election, member));
-        var released = state.Elections.Values.Where(election => IsReleased(election, member));
-        var resigned = StoredPlans.FindBegun(state, scope).Where(name => !state.Elections[name].IsAbandoned);
-        return [.. pending.Concat(released).Select(election => election.Name).Union(resigned).Order(StringComparer.Ordinal)];
-    }
 }

@@ -15,8 +15,14 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
     /// <param name="state">The current state.</param>
     /// <param name="first">How many moves the caller will use.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    public Task<MovePlan> BuildAsync(ClusterState state, int first, CancellationToken cancellationToken) =>
-        BuildWithAsync(state, scope.Approves ? StoredPlans.FindBegun(state, scope) : [], first, cancellationToken);
+    public async Task<MovePlan> BuildAsync(ClusterState state, int first, CancellationToken cancellationToken)
+    {
+        var begun = scope.Approves ? StoredPlans.FindBegun(state, scope) : [];
+        var plan = await BuildWithAsync(state, begun, first, cancellationToken).ConfigureAwait(false);
+        return scope.Drained is { } member
+            ? plan with { WithoutStandby = await FindWithoutStandbyAsync(state, plan, member, cancellationToken).ConfigureAwait(false) }
+            : plan;
+    }
 
     /// <summary>Plans the command, including successors for the given elections, which it has left without a leader.</summary>
     public Task<MovePlan> BuildWithAsync(ClusterState state, IEnumerable<string> begun, int first, CancellationToken cancellationToken)
@@ -102,12 +108,45 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
         }
     }
 
+    private async Task<string[]> FindWithoutStandbyAsync(
+        ClusterState state, MovePlan plan, string member, CancellationToken cancellationToken)
+    {
+        var planned = plan.Moves.Select(move => move.Move.Election);
+        ElectionState[] unplanned = [.. DrainAftermath.FindUnmoved(state, member).ExceptBy(planned, election => election.Name)];
+
+        // The plan omits the elections whose policy allows a successor, but only the coordinator knows whether one is reachable.
+        HashSet<string> allowed =
+        [
+            .. unplanned.Where(election => IsAtRest(election) && !NeedsApproval(state, election)).Select(election => election.Name),
+        ];
+        var planner = new MovePlanner(names => ExplainAsync(names, rewound: [], cancellationToken), member, time);
+        var moves = await planner.PlanAsync(state, allowed, _ => false, int.MaxValue, cancellationToken).ConfigureAwait(false);
+        return
+        [
+            .. unplanned.Where(election => IsAtRest(election) || !DrainAftermath.HasSuccessor(state, election, member))
+                .Select(election => election.Name)
+                .Except(moves.Select(move => move.Election)),
+        ];
+    }
+
+    private static bool IsAtRest(ElectionState election) => election is { IsVacant: false, HandOver: null };
+
+    /// <summary>Whether the election has eligible successors, and each needs approval. A custom policy decides only later.</summary>
+    private static bool NeedsApproval(ClusterState state, ElectionState election)
+    {
+        var released = election with { Leader = null, Cause = VacancyCause.HandedOver };
+        string[] successors = [.. MovePlanner.FindSuccessors(state, election)];
+        return successors.Length > 0
+            && successors.All(name => ApprovalRules.WhyNotApproved(released, state.SessionOf(name)!, election.PolicyRevision) is not null);
+    }
+
     /// <summary>The elections that move only because operators approve. In a drain, a paused election keeps its leader.</summary>
     private IEnumerable<string> FindGuarded(ClusterState state)
     {
         if (scope.Drained is { } member)
         {
-            return OperatorRules.LeftVacantBy(state, member).Where(name => state.Elections[name] is { Pause: null, HandOver: null });
+            return DrainAftermath.FindUnmoved(state, member).Where(election => IsAtRest(election) && NeedsApproval(state, election))
+                .Select(election => election.Name);
         }
 
         return state.Elections.Values.Where(election => scope.Approves && BalanceRules.RequiresApproval(state, election))
@@ -167,8 +206,7 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
             return isBuiltIn;
         }
 
-        var isExempt = election.Policy is { Name: PromotionPolicy.OperatorApprovedName, AutomaticHandover: true };
-        return isBuiltIn && !isExempt && election.Candidates.ContainsKey(member);
+        return isBuiltIn && DrainAftermath.IsGuarded(election.Policy) && election.Candidates.ContainsKey(member);
     }
 
     private BalanceExclusion[] FindExclusions(ClusterState state) =>

@@ -42,8 +42,11 @@ function promotionField({ candidates, leader, passedOver }) {
   return field('Candidate', candidateChoice(options, onlyEligible(eligible)), eligible.length > 1 ? 'The list is alphabetical. Explain shows the ranking.' : null);
 }
 
+// An approved drain checks its outcome under every policy except these two.
+const isGuarded = ({ policy }) => policy.name !== 'automatic' && !(policy.name === 'operator-approved' && policy.automaticHandover);
+
 const approvalOption = (rows, isDrain, isPending = false) =>
-  (rows.some(row => needsApproval(row, isDrain) && mayOperate(row.name)) ? tick('approve', 'Also approve the handovers', isPending) : null);
+  (rows.some(row => (isDrain ? isGuarded(row) : needsApproval(row, false)) && mayOperate(row.name)) ? tick('approve', 'Also approve the handovers', isPending) : null);
 
 const approval = form => (form.has('approve') ? { approve: true } : {});
 
@@ -148,8 +151,8 @@ export const commands = {
     title: member => ['Drain ', bdi(member.name)],
     text: ({ pendingDrain }) => 'The member releases its leaderships and is ineligible until it is undrained. A voter keeps its vote and can be the coordinator.'
       + (pendingDrain ? ` Its handovers have ${pendingDrain}, and await another operator.` : ''),
-    releases: async member => (await rowsOf(member.name)).filter(row => row.leader),
-    fields: ({ pendingDrain }, _, released) => [reason(true), approvalOption(released, true, Boolean(pendingDrain))],
+    releases: member => rowsOf(member.name),
+    fields: ({ pendingDrain }, _, rows) => [reason(true), approvalOption(rows, true, Boolean(pendingDrain))],
     body: approval,
     go: 'Drain', kind: 'bad',
   },

@@ -16,11 +16,12 @@ let opener = null;
 /** Opens the dialog of a command. */
 export async function ask(verb, subject, status) {
   const command = commands[verb];
-  const released = await command.releases?.(subject) ?? [];
+  const rows = await command.releases?.(subject) ?? [];
+  const released = rows.filter(row => row.leader);
   const warning = h('p', { class: 'warning', role: 'status', 'aria-live': 'polite' }, command.caution?.(subject));
   const answer = h('div', { class: 'answer', role: 'status', 'aria-live': 'polite' });
   const preview = command.isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
-  const form = h('form', { autocomplete: 'off' }, command.fields(subject, status, released), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
+  const form = h('form', { autocomplete: 'off' }, command.fields(subject, status, rows), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
   form.addEventListener('submit', event => {
     event.preventDefault();
     send({ verb, subject, released }, form, answer, event.submitter);
@@ -95,7 +96,9 @@ async function send({ verb, subject, released }, form, answer, button) {
       await tell(verb, result, released);
     }
   } catch (error) {
-    const headline = (verb === 'drill' ? drillOutcomeOf(error.outcome) : null) ?? outcomeOf(error.outcome) ?? headlineOf(error.status);
+    // An approved drain can fail after it has moved leaderships, so "Nothing was done" would be wrong.
+    const partial = verb === 'drain' && body.approve && error.outcome === 'Conflict' ? 'The drain did not complete. Do not stop the member yet.' : null;
+    const headline = partial ?? (verb === 'drill' ? drillOutcomeOf(error.outcome) : null) ?? outcomeOf(error.outcome) ?? headlineOf(error.status);
     answer.className = 'answer bad';
     update(answer, h('strong', null, headline), ' ', bdi(sentence(error.message)), error.outcome === 'Conflict' ? commands[verb].advice?.(subject) : null);
     if (!isShown()) {
