@@ -82,7 +82,7 @@ public sealed class StalenessTests
         Assert.True(_member.IsActing());
     }
 
-    /// <summary>A coordinator of an earlier release sends no index.</summary>
+    /// <summary>A coordinator of 1.11.1 or older sends no index.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -108,18 +108,23 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void A_pause_of_the_process_does_not_count()
+    public void The_time_behind_in_one_session_and_a_pause_of_the_process_do_not_count_in_the_next_session()
     {
         ConfirmUntil(250, Ahead);
+        var first = _member.Session.Id;
         _milliseconds = 60_000;
         _member.At(_milliseconds).Session.Tick(_member.Now);
 
-        Reconnect();
-        Assert.NotEmpty(_member.Sent<SessionMessage.Hello>());
         _member.Receive(new SessionMessage.Welcome(_member.Session.Id), _channel);
-        ConfirmUntil(61_000, Ahead);
+        Assert.True(_member.Session.IsOpen);
+        Assert.NotEqual(first, _member.Session.Id);
 
+        ConfirmUntil(61_000, Ahead);
         Assert.Empty(Levels);
+        ConfirmUntil(70_000, Ahead);
+        Assert.Equal([Staleness.Lasting], Levels);
+        ConfirmUntil(70_500, Ahead);
+        Assert.Equal([Staleness.Lasting, Staleness.Excessive], Levels);
     }
 
     [Fact]

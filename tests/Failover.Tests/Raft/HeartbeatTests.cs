@@ -199,6 +199,39 @@ public sealed class HeartbeatTests
         await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a", "b")));
     }
 
+    /// <summary>With these timings, a hung driver would be replaced after about three seconds (see <see cref="DiskTimeout"/>).</summary>
+    [Fact]
+    public async Task A_coordinator_with_long_timeouts_resigns_only_when_a_write_has_been_pending_for_ten_seconds()
+    {
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
+        using var resume = new ManualResetEventSlim();
+        string? hung = null;
+        await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, freeSpace: path =>
+        {
+            if (name == Volatile.Read(ref hung))
+            {
+                resume.Wait(Token);
+            }
+
+            return DiskSpace.Free(path);
+        })));
+        var (coordinator, _) = await SettledAsync(cluster);
+        var began = TimeProvider.System.GetTimestamp();
+        Volatile.Write(ref hung, coordinator.Name);
+        Task proposal = Task.Run(() => coordinator.ProposeAsync("b"), Token);
+        try
+        {
+            await coordinator.Logger.NextAsync(4014);
+
+            Assert.InRange(TimeProvider.System.GetElapsedTime(began), TimeSpan.FromSeconds(10), TimeSpan.MaxValue);
+        }
+        finally
+        {
+            resume.Set();
+            await proposal.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        }
+    }
+
     /// <summary>Each new coordinator begins the decision again, as when it must close a session that leads very many elections.</summary>
     [Fact]
     public async Task A_decision_that_exceeds_the_hang_limit_on_every_voter_is_eventually_completed()
