@@ -130,7 +130,11 @@ internal sealed class StatusCommand : CliCommand
         {
             throw new CliException(ExitCode.ConditionNotMet, warning)
             {
-                Next = ["Restart the voter or, if it is lost, replace it: failover members replace --help"],
+                Next =
+                [
+                    "First read the voter's log. If its disk hangs (event 4020), fix the disk, because the voter cannot exit until then.",
+                    "Otherwise restart the voter or, if it is lost, replace it: failover members replace --help",
+                ],
             };
         }
     }

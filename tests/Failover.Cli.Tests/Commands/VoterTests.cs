@@ -3,7 +3,8 @@ namespace Failover.Cli.Tests.Commands;
 /// <summary>The CLI previews a membership change before the prompt.</summary>
 public sealed class VoterTests
 {
-    private const string Outlook = "n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail";
+    private const string Outlook =
+        "the voters are n1, n2, n3, n4, and 1 of 4 may fail; now the voters are n1, n2, n3, and 1 of 3 may fail";
 
     [Theory]
     [InlineData("y", 0, 2)]
@@ -57,6 +58,17 @@ public sealed class VoterTests
         Assert.Contains("Members: 3 of 3 voters up, 1 link missing", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("No link between n2 and n3. ", tool.Out.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("may fail", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_advice_for_a_voter_that_is_down_begins_with_its_log()
+    {
+        await using var member = await FakeMember.StartAsync(CreateCluster(isVoterDown: true));
+        var tool = new Tool(member);
+
+        Assert.Equal(5, await tool.RunAsync("status", "--check-voters"));
+
+        Assert.Matches("(?s)First read the voter's log.+Otherwise restart the voter", tool.Error.Text);
     }
 
     [Theory]
