@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Membership;
+using Failover.Raft;
 using Failover.Sessions;
 using Failover.Storage;
 using Microsoft.Extensions.Logging;
@@ -62,6 +63,13 @@ internal sealed class DriverContext
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>This member's log, or null until the driver has started. Thread-safe.</summary>
+    public IReplicatedLog? Log
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>The disk of this member's log, or null if it has none. Thread-safe.</summary>
     public DiskWatch? Disk
     {
@@ -87,6 +95,7 @@ internal sealed class DriverContext
         Calls.Reset();
         IsStopping = false;
         IsStale = false;
+        Log = null;
         Feed.Failure = null;
         Inbox = new Inbox(TimeProvider);
         Channels = new ChannelTable(Inbox, _logger);

@@ -43,7 +43,6 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly ThreadPoolMonitor _threadPool;
     private volatile CoordinatorRole? _coordinatorRole;
     private volatile DriverLoop? _loop;
-    private IReplicatedLog? _log;
     private Thread? _thread;
     private DateTimeOffset? _coordinatorLostAt;
     private volatile string? _lastCoordinator;
@@ -112,7 +111,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public void Start(
         IReplicatedLog log, Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses)
     {
-        _log = log;
+        _context.Log = log;
         var role = new CoordinatorRole(_context, log, _port, _threadPool, _policies, probeAddresses, _logger);
         _coordinatorRole = role;
         _link.CoordinatorLost += log.ReplaceCoordinator;
@@ -179,8 +178,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         _logger.BecameCoordinator(_context.CoordinatorLogLevel, raftTerm);
         _context.Coordinator.Predecessor = _context.Session.LastReceived;
+        var majorityFor = _context.Log?.MajorityConnectedFor;
         _context.Coordinator.StartCoordinating(
-            raftTerm, _context.Feed.State, now, _context.Session.LostSince, _log?.MajorityConnectedFor, _context.TimeProvider.GetUtcNow());
+            raftTerm, _context.Feed.State, now, _context.Session.LostSince, majorityFor, _context.TimeProvider.GetUtcNow());
     });
 
     /// <inheritdoc />

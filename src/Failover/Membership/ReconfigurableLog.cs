@@ -88,6 +88,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     public bool AreElectionsSlow => _active is { Log.AreElectionsSlow: true };
 
     /// <inheritdoc />
+    public bool HasUnappliedEntry => _active is { Log.HasUnappliedEntry: true };
+
+    /// <inheritdoc />
     public TimeSpan? MajorityConnectedFor => _active?.Log.MajorityConnectedFor;
 
     /// <inheritdoc />

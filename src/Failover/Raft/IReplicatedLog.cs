@@ -15,6 +15,9 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// <inheritdoc cref="ElectionTimeouts.AreElectionsSlow"/>
     bool AreElectionsSlow => false;
 
+    /// <summary>Whether an entry is being appended to this member's log, or has been appended but not yet applied.</summary>
+    bool HasUnappliedEntry => false;
+
     /// <summary>For how long this member has been connected to a majority of the voters; null if that is unknown.</summary>
     TimeSpan? MajorityConnectedFor => null;
 

@@ -1,4 +1,5 @@
 using Failover.Audit;
+using Failover.Driver;
 using Failover.IntegrationTests.Promises.Checks;
 using Failover.IntegrationTests.Randomized;
 
@@ -10,6 +11,10 @@ internal sealed class Observer : IAsyncDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _lock = new();
+
+    /// <summary>Each process's applied index at the previous poll.</summary>
+    private readonly Dictionary<string, long> _indexes = [];
+
     private readonly Application _application;
     private readonly List<AuditRecord> _audit = [];
     private readonly PeriodicTimer _timer = new(Interval);
@@ -124,12 +129,21 @@ internal sealed class Observer : IAsyncDisposable
         foreach (var replica in _application.Replicas)
         {
             var (status, process) = (replica.IsAlive ? replica.Operations.Status : null, replica.Member.ToString());
-            _application.Problems.Set("no-majority", replica.Member.Name, process, status?.HasSession == false);
+            var lacksMajority = status is not null && (IsWaitingForCommit(replica, process, status) || !status.HasSession);
+            _application.Problems.Set("no-majority", replica.Member.Name, process, lacksMajority);
             foreach (var server in RandomCluster.Servers)
             {
                 _application.Problems.Set("voter-down", server, process, status?.Voters?.Down.Contains(server) == true);
             }
         }
+    }
+
+    /// <summary>The status does not show a pending entry, so this reads the log.</summary>
+    private bool IsWaitingForCommit(Replica replica, string process, ClusterStatus status)
+    {
+        var hasAdvanced = _indexes.GetValueOrDefault(process) != status.Index;
+        _indexes[process] = status.Index;
+        return !hasAdvanced && status.Coordinator == status.Member && replica.Driver.Log is { HasUnappliedEntry: true };
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Failover.Driver;
 using Failover.IntegrationTests.Promises.Checks;
 using Failover.IntegrationTests.Randomized;
 using Microsoft.Extensions.Hosting;
@@ -5,12 +6,15 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.IntegrationTests.Promises;
 
 /// <summary>The application in one process. It passes the keys of the groups without a key source to <c>SetAsync</c>.</summary>
-internal sealed class Replica(Application application, MemberInstance member, IFailoverOperations operations, IElectionGroups groups)
+internal sealed class Replica(
+    Application application, MemberInstance member, IFailoverOperations operations, IElectionGroups groups, DriverContext driver)
     : BackgroundService
 {
     public MemberInstance Member => member;
 
     public IFailoverOperations Operations => operations;
+
+    public DriverContext Driver => driver;
 
     public DateTimeOffset CreatedAt { get; } = TimeProvider.System.GetUtcNow();
 

@@ -9,7 +9,6 @@ namespace Failover.Tests.Administration;
 /// <summary>Member n1's <see cref="AlertWatch"/>, and the elections that it evaluates once a second.</summary>
 internal sealed class AlertScene(int delaySeconds = 30)
 {
-    private readonly AlertWatch _watch = new(TimeSpan.FromSeconds(delaySeconds)) { MaxStopTime = TimeSpan.FromSeconds(300) };
     private int _second = -1;
 
     public ClusterState State { get; set; } = ClusterState.Initial with { Index = 7 };
@@ -17,6 +16,8 @@ internal sealed class AlertScene(int delaySeconds = 30)
     public string? Coordinator { get; set; } = "n1";
 
     public bool HasSession { get; set; } = true;
+
+    public bool HasUnappliedEntry { get; set; }
 
     public string? Outage { get; set; }
 
@@ -49,7 +50,7 @@ internal sealed class AlertScene(int delaySeconds = 30)
                 AuditCount = 0,
                 AuditHead = "",
             };
-            sent.AddRange(_watch.Evaluate(status, state, TimeSpan.FromSeconds(++_second), Abandonment, IsStopping));
+            sent.AddRange(Watch.Evaluate(status, state, TimeSpan.FromSeconds(++_second), Abandonment, IsStopping));
         }
 
         return sent;
@@ -111,6 +112,12 @@ internal sealed class AlertScene(int delaySeconds = 30)
     public void Reject(string name) => Change([name], election => election with { Request = null });
 
     public void Remove(string name) => State = State with { Elections = State.Elections.Without(name) };
+
+    private AlertWatch Watch => field ??= new(TimeSpan.FromSeconds(delaySeconds))
+    {
+        MaxStopTime = TimeSpan.FromSeconds(300),
+        HasUnappliedEntry = () => HasUnappliedEntry,
+    };
 
     /// <summary>The wall-clock time of the next evaluation.</summary>
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(1_001 + _second);

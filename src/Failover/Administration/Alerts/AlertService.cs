@@ -44,6 +44,7 @@ internal sealed class AlertService(
         {
             MaxStopTime = settings.MaxStopTime,
             FindDiskProblem = () => driver.Disk?.Problem,
+            HasUnappliedEntry = () => driver.Log is { HasUnappliedEntry: true },
         };
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var registrations = new RegistrationAlertWatch(alerts.NobodyLeadsFor);

@@ -10,6 +10,7 @@ namespace Failover.Administration;
 /// <summary>
 /// Decides which alerts about leaders this member sends. While it has a session, <see cref="VacancyAlertWatch"/> decides. Without a
 /// session it cannot rely on a coordinator, so it reports the outage itself. The usual cause is a lost majority, which names the alert.
+/// A coordinator that cannot commit sends the same alert, because no vacancy is recorded then, although heartbeats keep sessions alive.
 /// </summary>
 internal sealed class AlertWatch(TimeSpan delay)
 {
@@ -17,14 +18,29 @@ internal sealed class AlertWatch(TimeSpan delay)
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
     private readonly VacancyAlertWatch _vacancies = new(delay);
+
+    /// <summary>The problem that this member has now, or null. Its delay restarts if another problem replaces it.</summary>
     private MajorityLoss? _loss;
+
+    /// <summary>The problem whose alert is open, or null. It also covers any problem that follows without a recovery.</summary>
+    private MajorityLoss? _reportedLoss;
+
     private string? _reportedAbandonment;
+
+    private enum Symptom
+    {
+        NoSession,
+        NoCommit,
+    }
 
     /// <inheritdoc cref="ClusterSettings.MaxStopTime"/>
     public TimeSpan MaxStopTime { get; init; }
 
     /// <summary>Returns <see cref="Storage.DiskWatch.Problem"/>, or null if this member has no data directory.</summary>
     public Func<string?> FindDiskProblem { get; init; } = () => null;
+
+    /// <summary>Returns <see cref="Raft.IReplicatedLog.HasUnappliedEntry"/>.</summary>
+    public Func<bool> HasUnappliedEntry { get; init; } = () => false;
 
     /// <summary>
     /// Returns the alerts to send at this monotonic time. For the abandonment, see <see cref="ClusterFeed.Abandonment"/>.
@@ -41,10 +57,13 @@ internal sealed class AlertWatch(TimeSpan delay)
         if (!status.HasSession)
         {
             _vacancies.ForgetCoordinator();
-            return ReportLoss(status, now, isStopping);
+            TrackMissingSession(status, now, isStopping);
+            return ReportLoss(status, now);
         }
 
-        return [.. ResolveLoss(status), .. _vacancies.Evaluate(status, state, now)];
+        var hasUnappliedEntry = HasUnappliedEntry();
+        TrackCommits(status, hasUnappliedEntry, now);
+        return [.. ResolveLoss(status, hasUnappliedEntry), .. ReportLoss(status, now), .. _vacancies.Evaluate(status, state, now)];
     }
 
     private Alert[] ReportAbandonment(ClusterStatus status, string abandonment)
@@ -62,43 +81,70 @@ internal sealed class AlertWatch(TimeSpan delay)
         return [new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, AlertText.WithoutMarkup(abandonment))];
     }
 
-    private Alert[] ReportLoss(ClusterStatus status, TimeSpan now, bool isStopping)
+    private void TrackMissingSession(ClusterStatus status, TimeSpan now, bool isStopping)
     {
-        // A stopping member ends its own session before the other hosted services stop. That is a problem only if the shutdown hangs.
-        var dueAt = now + (isStopping && MaxStopTime > delay ? MaxStopTime : delay);
+        if (_loss is not { Symptom: Symptom.NoSession })
+        {
+            // A stopping member ends its own session before the other hosted services stop. That is a problem only if the shutdown hangs.
+            var dueAt = now + (isStopping && MaxStopTime > delay ? MaxStopTime : delay);
+            _loss = new MajorityLoss(Symptom.NoSession, status.Index, dueAt);
+        }
+    }
 
-        // This member's log does not advance during the outage, so its index identifies the outage.
-        _loss ??= new MajorityLoss($"{status.ClusterId}/no-majority-after-{status.Index}", dueAt, IsSent: false);
-        if (_loss.IsSent || now < _loss.DueAt)
+    /// <summary>A busy coordinator may always have an unapplied entry, so each applied entry restarts the delay.</summary>
+    private void TrackCommits(ClusterStatus status, bool hasUnappliedEntry, TimeSpan now)
+    {
+        if (!hasUnappliedEntry || status.Coordinator != status.Member)
+        {
+            _loss = null;
+        }
+        else if (_loss is not { Symptom: Symptom.NoCommit } || _loss.Index != status.Index)
+        {
+            _loss = new MajorityLoss(Symptom.NoCommit, status.Index, now + delay);
+        }
+    }
+
+    private Alert[] ReportLoss(ClusterStatus status, TimeSpan now)
+    {
+        if (_reportedLoss is not null || _loss is not { } loss || now < loss.DueAt)
         {
             return [];
         }
 
-        _loss = _loss with { IsSent = true };
-        var text = $"{status.Member} has had no session in cluster {status.ClusterId} for {AlertText.AtLeast(delay)}";
+        _reportedLoss = loss;
+        var (problem, advice) = loss.Symptom == Symptom.NoSession
+            ? ("has had no session", "Check its log, and whether a majority of the voters is available.")
+            : ("has been unable to commit changes",
+                "No leader can be replaced meanwhile. Check that all voters are running, and their logs for a hung disk (event 4020).");
+        var text = $"{status.Member} {problem} in cluster {status.ClusterId} for {AlertText.AtLeast(delay)}";
         if (FindDiskProblem() is { } disk)
         {
             text += $", and {AlertText.QuoteError(disk)}";
         }
 
-        var detail = status.Outage is { } outage
-            ? AlertText.QuoteError(outage)
-            : "Check its log, and whether a majority of the voters is available.";
-        return [new Alert(_loss.Id, Alert.NoMajority, status.ClusterId, null, status.Member, $"{text}. {detail}")];
+        var detail = status.Outage is { } outage ? AlertText.QuoteError(outage) : advice;
+        return [new Alert(loss.IdIn(status.ClusterId), Alert.NoMajority, status.ClusterId, null, status.Member, $"{text}. {detail}")];
     }
 
-    private Alert[] ResolveLoss(ClusterStatus status)
+    /// <summary>A coordinator keeps its session for a moment after it has lost its role, so that loss is no recovery.</summary>
+    private Alert[] ResolveLoss(ClusterStatus status, bool hasUnappliedEntry)
     {
-        var loss = _loss;
-        _loss = null;
-        if (loss is not { IsSent: true })
+        if (_reportedLoss is not { } loss || (hasUnappliedEntry && status.Index == loss.Index))
         {
             return [];
         }
 
-        var text = $"{status.Member} has a session in cluster {status.ClusterId} again.";
-        return [new Alert($"{loss.Id}-over", Alert.MajorityAgain, status.ClusterId, null, status.Member, text) { Ends = [loss.Id] }];
+        _reportedLoss = null;
+        var id = loss.IdIn(status.ClusterId);
+        var text = loss.Symptom == Symptom.NoSession
+            ? $"{status.Member} has a session in cluster {status.ClusterId} again."
+            : $"Cluster {status.ClusterId} can commit changes again.";
+        return [new Alert($"{id}-over", Alert.MajorityAgain, status.ClusterId, null, status.Member, text) { Ends = [id] }];
     }
 
-    private sealed record MajorityLoss(string Id, TimeSpan DueAt, bool IsSent);
+    private sealed record MajorityLoss(Symptom Symptom, long Index, TimeSpan DueAt)
+    {
+        /// <summary>This member applies nothing during the outage, so its index identifies the outage.</summary>
+        public string IdIn(string cluster) => $"{cluster}/no-majority-after-{Index}";
+    }
 }
