@@ -1,10 +1,11 @@
+using Failover.Shared;
 using Microsoft.Extensions.Http;
 
 namespace Failover.AspNetCore.Clients;
 
 /// <summary>
-/// Hides the primary handler of a routed client. A gRPC channel that finds a <see cref="SocketsHttpHandler"/> in the chain takes over its
-/// connections, and opens all of them to the channel's own address, whatever the URI of a request.
+/// Prepares and hides the primary handler of a routed client. A gRPC channel that finds a <see cref="SocketsHttpHandler"/> in the chain
+/// takes over its connections, and opens all of them to the channel's own address, whatever the URI of a request.
 /// </summary>
 internal sealed class PrimaryHandlerFilter : IHttpMessageHandlerBuilderFilter
 {
@@ -13,9 +14,28 @@ internal sealed class PrimaryHandlerFilter : IHttpMessageHandlerBuilderFilter
         next(pipeline);
         if (pipeline.AdditionalHandlers.Any(handler => handler is LeaderRoutingHandler))
         {
+            MoveLookupsOffThreadPool(pipeline.PrimaryHandler);
             pipeline.PrimaryHandler = new OpaqueHandler(pipeline.PrimaryHandler);
         }
     };
+
+    /// <summary>While DNS hangs, the name of each leader would otherwise block a pool thread of this member.</summary>
+    private static void MoveLookupsOffThreadPool(HttpMessageHandler primary)
+    {
+        if (primary is not SocketsHttpHandler { ConnectCallback: null } handler)
+        {
+            return;
+        }
+
+        try
+        {
+            handler.ConnectCallback = HttpConnector.Default.ConnectAsync;
+        }
+        catch (InvalidOperationException)
+        {
+            // The application shares this handler with a client that has already used it, so it can no longer be changed.
+        }
+    }
 
     private sealed class OpaqueHandler(HttpMessageHandler primary) : HttpMessageHandler
     {

@@ -1,6 +1,5 @@
 using Failover.Diagnostics;
 using Failover.Shared;
-using Failover.Storage;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -149,10 +149,12 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     private async Task<string?> FindOwnerAsync(
         string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken)
     {
-        var wanted = await ResolveAsync(voters[member], cancellationToken).ConfigureAwait(false);
-        foreach (var (other, address) in voters.Where(voter => voter.Key != member))
+        // All start at once, so that a name which hangs does not use up the time of the others.
+        var lookups = voters.ToDictionary(voter => voter.Key, voter => ResolveAsync(voter.Value, cancellationToken));
+        var wanted = await lookups[member].ConfigureAwait(false);
+        foreach (var (other, lookup) in lookups.Where(voter => voter.Key != member))
         {
-            var targets = await ResolveAsync(address, cancellationToken).ConfigureAwait(false);
+            var targets = await lookup.ConfigureAwait(false);
             if (targets.Any(target => wanted.Any(one => IsSame(one, target))))
             {
                 return other;

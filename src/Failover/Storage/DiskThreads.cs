@@ -1,3 +1,5 @@
+using Failover.Shared;
+
 namespace Failover.Storage;
 
 /// <summary>

@@ -22,7 +22,7 @@ public sealed class VoterNameRefreshTests
     private readonly FakeTimeProvider _time = new();
     private readonly ConcurrentQueue<string> _lookups = new();
     private readonly TcpClusterNetwork _network;
-    private Func<Task<IPAddress[]>> _respond = () => Task.FromResult<IPAddress[]>([Original]);
+    private Func<DnsEndPoint, Task<IPAddress[]>> _respond = _ => Task.FromResult<IPAddress[]>([Original]);
 
     public VoterNameRefreshTests() => _network = new TcpClusterNetwork(_time, LookUpAsync);
 
@@ -48,11 +48,11 @@ public sealed class VoterNameRefreshTests
     public async Task The_new_addresses_of_moved_voters_remain_known_while_DNS_fails()
     {
         var connector = CreateConnector();
-        await connector.RefreshNamesAsync(Token).SoonAsync();
+        await connector.RefreshNamesAsync().SoonAsync();
 
-        _respond = () => Task.FromResult<IPAddress[]>([Moved]);
+        _respond = _ => Task.FromResult<IPAddress[]>([Moved]);
         await RefreshAfterIntervalAsync(connector).SoonAsync();
-        _respond = () => throw new SocketException((int)SocketError.TryAgain);
+        _respond = _ => throw new SocketException((int)SocketError.TryAgain);
         await RefreshAfterIntervalAsync(connector).SoonAsync();
 
         Assert.Equal(3 * Hosts.Length, _lookups.Count);
@@ -67,33 +67,30 @@ public sealed class VoterNameRefreshTests
     public async Task No_name_is_looked_up_again_within_the_interval()
     {
         var connector = CreateConnector();
-        await connector.RefreshNamesAsync(Token).SoonAsync();
+        await connector.RefreshNamesAsync().SoonAsync();
 
         _time.Advance(VoterConnector.NameRefreshInterval - TimeSpan.FromSeconds(1));
-        await connector.RefreshNamesAsync(Token).SoonAsync();
+        await connector.RefreshNamesAsync().SoonAsync();
 
         Assert.Equal(Hosts.Length, _lookups.Count);
     }
 
     [Fact]
-    public async Task No_further_lookup_starts_while_one_hangs_or_after_the_member_stops()
+    public async Task A_name_that_hangs_is_looked_up_once_and_does_not_delay_the_others()
     {
         var connector = CreateConnector();
-        await connector.RefreshNamesAsync(Token).SoonAsync();
-        _lookups.Clear();
         var response = new TaskCompletionSource<IPAddress[]>();
-        _respond = () => response.Task;
-        using var stopping = new CancellationTokenSource();
+        _respond = name => name.Host == Hosts[0] ? response.Task : Task.FromResult<IPAddress[]>([Original]);
 
-        _time.Advance(VoterConnector.NameRefreshInterval);
-        var hanging = connector.RefreshNamesAsync(stopping.Token);
-        var next = RefreshAfterIntervalAsync(connector);
-        Assert.False(hanging.IsCompleted);
+        var first = connector.RefreshNamesAsync();
+        await Eventually.TrueAsync(() => _lookups.Count == Hosts.Length);
+        await Task.WhenAll(Hosts[1..].Select(host => _network.RefreshAsync(new DnsEndPoint(host, 7101)))).SoonAsync();
+        var second = RefreshAfterIntervalAsync(connector);
+        await Eventually.TrueAsync(() => _lookups.Count(host => host != Hosts[0]) == 4);
 
-        await stopping.CancelAsync();
         response.SetResult([Original]);
-        await Task.WhenAll(hanging, next).SoonAsync();
-        Assert.Single(_lookups);
+        await Task.WhenAll(first, second).SoonAsync();
+        Assert.Single(_lookups, Hosts[0]);
     }
 
     private VoterConnector CreateConnector()
@@ -105,12 +102,12 @@ public sealed class VoterNameRefreshTests
     private Task RefreshAfterIntervalAsync(VoterConnector connector)
     {
         _time.Advance(VoterConnector.NameRefreshInterval);
-        return connector.RefreshNamesAsync(Token);
+        return connector.RefreshNamesAsync();
     }
 
     private Task<IPAddress[]> LookUpAsync(DnsEndPoint name)
     {
         _lookups.Enqueue(name.Host);
-        return _respond();
+        return _respond(name);
     }
 }

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Failover.Storage;
+using Failover.Shared;
 
 namespace Failover.Tests.Storage;
 

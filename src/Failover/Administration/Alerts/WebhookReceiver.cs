@@ -33,6 +33,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
             ActivityHeadersPropagator = null,
             AllowAutoRedirect = false,
             UseProxy = _proxy is not null,
+            ConnectCallback = HttpConnector.Default.ConnectAsync,
             SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads },
             PlaintextStreamFilter = (context, _) => context.InitialRequestMessage.Options.TryGetValue(OnlyConnects, out bool _)
                 ? throw new ConnectedException()

@@ -4,7 +4,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Fencing;
 using Failover.Leases;
-using Failover.Storage;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -4,7 +4,6 @@ using Failover.Driver;
 using Failover.Membership;
 using Failover.Operations;
 using Failover.Shared;
-using Failover.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -70,13 +70,13 @@ internal sealed class VoterConnector(
     /// Keeps every voter's address in the DNS cache, because the fault that ends the coordinator may also take down DNS. Starts a refresh
     /// if one is due, and returns the latest refresh, which does not throw.
     /// </summary>
-    public Task RefreshNamesAsync(CancellationToken stopping)
+    public Task RefreshNamesAsync()
     {
-        var isDue = _refreshStartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= NameRefreshInterval;
-        if (isDue && _refresh.IsCompleted)
+        if (_refreshStartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= NameRefreshInterval)
         {
             _refreshStartedAt = timeProvider.GetTimestamp();
-            _refresh = RefreshEachNameAsync(stopping);
+            var names = voters.Value.AllAddresses.OfType<DnsEndPoint>();
+            _refresh = Task.WhenAll(names.Select(name => network.RefreshAsync(name)));
         }
 
         return _refresh;
@@ -84,20 +84,6 @@ internal sealed class VoterConnector(
 
     private static bool IsRejection(IOException error) =>
         error.InnerException is HandshakeException { Code: not (null or ResponseCode.NotServing) };
-
-    /// <summary>The lookups run one at a time, because each can block a thread pool thread while DNS does not respond.</summary>
-    private async Task RefreshEachNameAsync(CancellationToken stopping)
-    {
-        foreach (var name in voters.Value.AllAddresses.OfType<DnsEndPoint>())
-        {
-            if (stopping.IsCancellationRequested)
-            {
-                return;
-            }
-
-            await network.RefreshAsync(name).ConfigureAwait(false);
-        }
-    }
 
     private IEnumerable<Func<CancellationToken, Task<VoterConnection?>>> ListAttempts(Search search)
     {

@@ -11,7 +11,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     /// <summary>Large enough for a burst, because a client whose SYN is dropped retries only after a second.</summary>
     private const int Backlog = 4_096;
 
-    private readonly DnsCache _addresses = new(lookUp ?? LookUpAsync, timeProvider);
+    private readonly DnsCache _addresses = new(lookUp ?? HostResolver.Default.LookUpAsync, timeProvider);
 
     public ReaderThreads Readers { get; } = new();
 
@@ -35,7 +35,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         var addresses = useCache
             ? (await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false))
                 .SelectMany(group => group).Select(target => target.Address)
-            : await (lookUp ?? LookUpAsync)(name).IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
+            : await LookUpAsync(name, cancellationToken).ConfigureAwait(false);
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
@@ -94,8 +94,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             _ => [[.. await ResolveAsync(endpoint, cancellationToken).ConfigureAwait(false)]],
         };
 
-    private static Task<IPAddress[]> LookUpAsync(DnsEndPoint name) =>
-        Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, CancellationToken.None);
+    private Task<IPAddress[]> LookUpAsync(DnsEndPoint name, CancellationToken cancellationToken) =>
+        (lookUp ?? HostResolver.Default.LookUpAsync)(name).IgnoreLateFailure().WaitAsync(cancellationToken);
 
     private async ValueTask<Socket> ConnectSocketAsync(EndPoint endpoint, SocketConnector connector, CancellationToken cancellationToken)
     {
@@ -152,7 +152,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             case IPEndPoint address:
                 return [address];
             case DnsEndPoint name:
-                var addresses = await (lookUp ?? LookUpAsync)(name).IgnoreLateFailure().WaitAsync(cancellationToken).ConfigureAwait(false);
+                var addresses = await LookUpAsync(name, cancellationToken).ConfigureAwait(false);
                 return addresses.Select(address => new IPEndPoint(address, name.Port));
             default:
                 throw new NotSupportedException($"The address '{endpoint}' is neither an IP address nor a host name with a port.");

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Failover.Storage;
+namespace Failover.Shared;
 
 /// <summary>
 /// Runs code that may block outside the thread pool, which log entries and connections need. By default, one thread serves all work that
