@@ -61,12 +61,13 @@ internal static class SignInPage
             return;
         }
 
-        // Hide the cookie from scripts and from cross-site requests. Without a path, the browser limits it to this page's directory, which
-        // hides it from the other applications behind a proxy. That proxy may also terminate TLS.
+        // Lax lets a link from another site open the dashboard. That is safe, because a GET changes nothing and CsrfGuard protects the
+        // commands. Without a path, the browser limits the cookie to this page's directory, which hides it from the other applications
+        // behind a proxy. That proxy may also terminate TLS.
         context.Response.Cookies.Append(TokenAuthentication.Cookie, token, new CookieOptions
         {
             HttpOnly = true,
-            SameSite = SameSiteMode.Strict,
+            SameSite = SameSiteMode.Lax,
             Path = context.Request.Path.Value!.EndsWith('/') ? "/" : null,
             Secure = context.Request.IsHttps || context.Request.Headers.Origin.ToString().StartsWith("https:", StringComparison.Ordinal),
         });

@@ -206,6 +206,24 @@ public sealed class AuthenticationTests
     }
 
     [Fact]
+    public async Task A_token_in_a_cookie_follows_a_link_from_another_site_but_authorizes_no_command_from_there()
+    {
+        await using var cluster = CreateCluster(
+            Page.LoadApplication(TokenInCookie), builder => AddOperatorPolicy(builder, JwtBearerDefaults.AuthenticationScheme));
+        var member = await StartAsync(cluster);
+        using var browser = OpenBrowser(member);
+        using var form = new FormUrlEncodedContent([new("token", ExistingApplication.CreateToken("alice", "operators"))]);
+
+        using var signedIn = await browser.PostAsync(SignIn, form, TestContext.Current.CancellationToken);
+
+        Assert.Contains("samesite=lax", signedIn.Headers.GetValues("Set-Cookie").Single(), StringComparison.Ordinal);
+        Assert.Equal("alice", (await PauseAsync(member, browser)).Actor);
+        browser.DefaultRequestHeaders.Add("Sec-Fetch-Site", "cross-site");
+        Assert.Equal(HttpStatusCode.OK, await GetAsync(browser, "/failover/"));
+        Assert.Equal(HttpStatusCode.Forbidden, await PostAsync(browser, "/failover/elections/orders/pause"));
+    }
+
+    [Fact]
     public async Task A_shared_key_opens_the_dashboard_and_nothing_else()
     {
         await using var cluster = CreateCluster(Page.LoadApplication(SharedKey), builder => builder.Configuration[SharedKey] = "s3cret");
