@@ -99,8 +99,8 @@ public sealed class BulkTests(Chromium chromium)
         await fleet.StartAsync();
         await RequireAsync(approvals: 2);
         await fleet.OpenRequestsAsync();
-        await ExecuteAsync(election => new OperatorCommand.Approve(
-            election.Name, election.Request!.Number, election.Request.Revision, null, false, Note("alice")));
+        await fleet.ExecuteAsync((election, by) => new OperatorCommand.Approve(
+            election.Name, election.Request!.Number, election.Request.Revision, null, false, by));
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(fleet.Address);
         var page = new OperatorPage(view);
@@ -115,16 +115,8 @@ public sealed class BulkTests(Chromium chromium)
         await Expect(view.Page.GetByText("alice's approval of 3 requests was voided, because the policy was changed to 3 approvals.")).ToBeVisibleAsync();
         view.AssertClean();
 
-        static OperatorNote Note(string actor) => new(actor, "checked", Guid.NewGuid().ToString("N"));
-
-        Task RequireAsync(int approvals) =>
-            ExecuteAsync(election => new OperatorCommand.SetPolicy(election.Name, election.Policy with { Approvals = approvals }, Note("root")));
-
-        async Task ExecuteAsync(Func<ElectionStatus, OperatorCommand> create)
-        {
-            OperatorCommand[] commands = [.. fleet.Operations.Status.Elections.Select(create)];
-            Assert.True((await fleet.Operations.ExecuteAllAsync(commands, TestContext.Current.CancellationToken)).Done);
-        }
+        Task RequireAsync(int approvals) => fleet.ExecuteAsync((election, by) =>
+            new OperatorCommand.SetPolicy(election.Name, election.Policy with { Approvals = approvals }, by));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -68,7 +67,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [Fact]
-    public async Task The_page_switches_to_another_member_when_its_member_dies()
+    public async Task A_link_opens_the_same_view_on_another_member_when_the_member_dies()
     {
         await using var view = await chromium.OpenAsync();
         var (leader, term) = (await _cluster.LeaderAsync(), await _cluster.TermAsync());
@@ -77,10 +76,10 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         await view.Page.GetByLabel("Filter by election").SelectOptionAsync("dispatcher");
         await _cluster.KillAsync(own);
 
-        await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
-        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
+        await view.Role(AriaRole.Link, $"Go to {leader}").ClickAsync();
+
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync($"Live from {leader}");
         await Expect(view.Page.GetByLabel("Filter by election")).ToHaveValueAsync("dispatcher");
-        Assert.DoesNotContain(_cluster.Address(own), view.Page.Url, StringComparison.Ordinal);
 
         // Events and commands now use that member.
         await view.Role(AriaRole.Button, "Hand over: dispatcher").ClickAsync();
@@ -108,63 +107,24 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
 
         isDown = true;
 
-        await Expect(view.Role(AriaRole.Link, "Go to n2"))
-            .ToHaveAttributeAsync("href", new Regex($"^{Regex.Escape(_cluster.Address("n2"))}/failover/#"));
+        await Expect(view.Role(AriaRole.Link, "Go to n2")).ToHaveAttributeAsync("href", $"{_cluster.Address("n2")}/failover/");
         view.AssertNoFault();
     }
 
     [LongFact]
-    public async Task The_page_switches_to_another_member_when_its_member_hangs()
+    public async Task The_page_is_outdated_while_its_member_hangs()
     {
         await using var view = await chromium.OpenAsync();
         var leader = await _cluster.LeaderAsync();
         var own = _cluster.Running.First(name => name != leader);
         await view.GoAsync(_cluster.Address(own));
+        var page = new OperatorPage(view);
+
         _cluster.Freeze(own);
+        await page.ExpectOutdatedAsync("Disconnected");
 
-        await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
-        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
-        view.AssertNoFault();
-    }
-
-    [LongFact]
-    public async Task The_page_keeps_its_member_when_offline_or_after_a_late_response()
-    {
-        await using var view = await chromium.OpenAsync();
-        await view.GoAsync(_cluster.Address("n1"));
-        var failures = new SemaphoreSlim(0);
-        view.Page.RequestFailed += (_, _) => failures.Release();
-        var connection = view.Page.Locator("#connection");
-
-        // The request in flight and five more: longer than the page waits for a dead member.
-        await view.Page.Context.SetOfflineAsync(true);
-        for (var failed = 0; failed < 6; failed++)
-        {
-            Assert.True(await failures.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken));
-        }
-
-        await view.Page.Context.SetOfflineAsync(false);
-        await Expect(connection).ToContainTextAsync("Live from n1");
-
-        // The next response can remove the notice before a poll sees it.
-        await view.Page.EvaluateAsync("""
-            () => {
-              const notice = document.getElementById('notice');
-              new MutationObserver(() => window.wasLost ||= notice.textContent.includes('is lost'))
-                .observe(notice, { childList: true, characterData: true, subtree: true });
-            }
-            """);
-        var asked = 0;
-        await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
-        {
-            if (Interlocked.Increment(ref asked) > 1)
-            {
-                await route.ContinueAsync();
-            }
-        });
-        await view.Page.WaitForFunctionAsync("() => window.wasLost");
-        await Expect(connection).ToContainTextAsync("Live from n1");
-        Assert.StartsWith(_cluster.Address("n1"), view.Page.Url, StringComparison.Ordinal);
+        await _cluster.RestoreAsync();
+        await page.ExpectLiveAsync(own);
         view.AssertNoFault();
     }
 

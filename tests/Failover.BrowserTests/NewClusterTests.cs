@@ -24,9 +24,7 @@ public sealed class NewClusterTests(Chromium chromium)
         var trail = view.Page.Locator("#audit-list");
         await Expect(trail).ToContainTextAsync("the old cluster");
         await cluster.WipeAsync();
-
-        // Run inside the page, which offers the choice for only 2 s. It offers it because no member is running yet.
-        await view.Page.WaitForFunctionAsync("() => { const stay = document.querySelector('[data-stay]'); stay?.click(); return stay !== null; }");
+        await new OperatorPage(view).ExpectOutdatedAsync("Disconnected");
         cluster.StartAll();
 
         await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from n1");

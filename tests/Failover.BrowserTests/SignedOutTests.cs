@@ -146,18 +146,17 @@ public sealed class SignedOutTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(401, "You are signed out", false)]
-    [InlineData(403, "This page is out of date", false)]
-    [InlineData(502, "The connection to n1 is lost", true)]
-    public async Task Other_errors_do_not_delay_the_polls(int status, string notice, bool willMove)
+    [InlineData(401, "You are signed out", "Signed out", 0)]
+    [InlineData(403, "This page is out of date", "Disconnected", 1)]
+    [InlineData(502, "The connection to n1 is lost", "Disconnected", 1)]
+    public async Task Other_errors_do_not_delay_the_polls(int status, string notice, string title, int links)
     {
-        // With an open dialog, the page announces a move but stays.
-        await OpenPauseDialogAsync();
         _site.FailsWith = status;
 
         await TickUntilAsync(Notice, notice);
 
-        Assert.Equal(willMove, (await Notice.InnerTextAsync()).Contains("will move", StringComparison.Ordinal));
+        await new OperatorPage(View).ExpectOutdatedAsync(title);
+        await Expect(View.Role(AriaRole.Link, "Go to n2")).ToHaveCountAsync(links);
         Assert.InRange(await SecondsToNextRequestAsync(skip: 0), 0, 3);
         _site.FailsWith = null;
         Assert.InRange(await SecondsToNextRequestAsync(skip: 0), 0, 3);
@@ -179,15 +178,7 @@ public sealed class SignedOutTests(Chromium chromium) : IAsyncLifetime
         await TickUntilAsync(Connection, "Signed out");
     }
 
-    /// <summary>Headless Chromium never hides a page by itself.</summary>
-    private async Task SetHiddenAsync(bool isHidden) => await Page.EvaluateAsync(
-        """
-        value => {
-          Object.defineProperty(document, 'hidden', { value, configurable: true });
-          document.dispatchEvent(new Event('visibilitychange'));
-        }
-        """,
-        isHidden);
+    private Task SetHiddenAsync(bool isHidden) => new OperatorPage(View).SetHiddenAsync(isHidden);
 
     /// <summary>Returns the time from the last request to the next. A timer that is due in the skipped time fires at its end.</summary>
     private async Task<int> SecondsToNextRequestAsync(int skip)

@@ -97,6 +97,14 @@ internal sealed class Fleet : IAsyncDisposable
         return Members.JoinAsync(name);
     }
 
+    /// <summary>Executes a command as the operator alice for each of the first <paramref name="count"/> elections.</summary>
+    public async Task ExecuteAsync(Func<ElectionStatus, OperatorNote, OperatorCommand> create, int count = int.MaxValue)
+    {
+        var commands = Operations.Status.Elections.Take(count)
+            .Select(election => create(election, new OperatorNote("alice", "checked", Guid.NewGuid().ToString("N"))));
+        Assert.True((await Operations.ExecuteAllAsync([.. commands], TestContext.Current.CancellationToken)).Done);
+    }
+
     public async Task WaitUntilAsync(Func<ClusterStatus, bool> condition)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

@@ -9,6 +9,9 @@ internal sealed class OperatorPage(WatchedPage view)
 {
     public const string DoesNotFit = "The command conflicts with the current state. Nothing was done.";
 
+    /// <summary>The time after which a toast expires.</summary>
+    public const int ToastMs = 12_000;
+
     public IPage Page => view.Page;
 
     /// <summary>The row of the sample's election, which is expanded because it is the only one.</summary>
@@ -48,6 +51,31 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public static async Task<int> NumberAsync(ILocator record) =>
         int.Parse(await record.First.Locator("td").First.InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
+
+    /// <summary>Hides or shows the tab. Headless Chromium never hides a page by itself.</summary>
+    public async Task SetHiddenAsync(bool isHidden) => await Page.EvaluateAsync(
+        """
+        value => {
+          Object.defineProperty(document, 'hidden', { value, configurable: true });
+          document.dispatchEvent(new Event('visibilitychange'));
+        }
+        """,
+        isHidden);
+
+    /// <summary>Waits until the page is gray, and its title gives the reason.</summary>
+    public async Task ExpectOutdatedAsync(string reason)
+    {
+        await Expect(Page).ToHaveTitleAsync(new Regex($"^{reason} · Failover"));
+        await Expect(Page.Locator("main")).ToHaveCSSAsync("filter", "grayscale(1)");
+    }
+
+    /// <summary>Waits until the page is connected to the member, and is no longer marked as out of date.</summary>
+    public async Task ExpectLiveAsync(string member)
+    {
+        await Expect(Page.Locator("#connection")).ToContainTextAsync($"Live from {member}");
+        await Expect(Page).Not.ToHaveTitleAsync(new Regex("^(Disconnected|No session)"));
+        await Expect(Page.Locator("main")).ToHaveCSSAsync("filter", "none");
+    }
 
     /// <summary>Opens and checks the dialog of a command for the election or for a member.</summary>
     public async Task OpenDialogAsync(string act, string? member = null)

@@ -48,6 +48,10 @@ export class Audit {
   /** Shows the records about one election, or all, from the newest. */
   choose(election) {
     this.election = election;
+
+    // If this read fails, `follow` repeats it.
+    this.#cursors = [];
+    this.#count = null;
     return this.#load([]);
   }
 
@@ -74,7 +78,7 @@ export class Audit {
     update(list, page.length === 0 ? h('p', { class: 'empty' }, 'There are no records.') : h('table', { class: 'grid audit' },
       h('thead', null, h('tr', null, ['No.', 'Time', 'Event', 'Subject', 'Details'].map(title => h('th', { scope: 'col' }, title)))),
       h('tbody', null, page.map(row))));
-    place.textContent = page.length === 0 ? '' : `Records ${page.at(-1).record.number} to ${page[0].record.number}${this.#cursors.length === 0 ? ', live' : ''}`;
+    place.textContent = page.length === 0 ? '' : `Records ${page.at(-1).record.number} to ${page[0].record.number}`;
     newer.disabled = this.#cursors.length === 0;
     older.disabled = this.#lines.length <= PAGE;
   }

@@ -3,7 +3,7 @@
 import { h, bdi, update } from './dom.js';
 import { act } from './api.js';
 import { commands, FINALITY, forbiddenPromotion, lastCandidate } from './commands.js';
-import { formButtons, headlineOf, show } from './dialog.js';
+import { controlsOf, formButtons, headlineOf, onDryRunOutdated, show } from './dialog.js';
 import { candidateChoice, choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
 import { mayOperate } from './permissions.js';
@@ -109,6 +109,10 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
     event.preventDefault();
     submit(verb, items, form, event.submitter, onSent);
   });
+  onDryRunOutdated(form, () => {
+    update(form.querySelector('.answer'));
+    items.filter(item => !item.isDone).forEach(item => update(item.result));
+  });
   show([
     h('h2', { id: 'dialog-title' }, `${title} ${count(rows.length, noun)}`),
     h('p', null, text),
@@ -168,11 +172,11 @@ async function submit(verb, items, form, button, onSent) {
   const values = new FormData(form);
   const why = oneLine(values.get('reason'));
   const body = { ...bodyOf?.(values), ...(why ? { reason: why } : {}), dryRun: button?.value === 'try' };
-  const [dialog, answer, buttons] = [form.closest('dialog'), form.querySelector('.answer'), form.querySelectorAll('button[type=submit]')];
+  const [dialog, answer, controls] = [form.closest('dialog'), form.querySelector('.answer'), controlsOf(form)];
   const isShown = () => dialog.open && form.isConnected;
   const open = items.filter(item => !item.isDone);
   const pending = open.filter(({ row }) => !body.target || row.leader !== body.target);
-  buttons.forEach(other => { other.disabled = true; });
+  controls.forEach(other => { other.disabled = true; });
   answer.className = 'answer';
   answer.textContent = body.dryRun ? 'Checking …' : 'Sending …';
 
@@ -187,7 +191,7 @@ async function submit(verb, items, form, button, onSent) {
     problem = accepted.length < pending.length ? `${figure(pending.length - accepted.length)} failed.` : '';
     if (!body.dryRun) {
       accepted.forEach(item => { item.isDone = true; });
-      const waiting = accepted.filter(({ row }) => verb === 'approve' && row.request.approvals + 1 < row.request.approvalsNeeded).length;
+      const waiting = verb === 'approve' ? accepted.length - countPromoted(accepted, response.results) : 0;
       note = waiting > 0 ? `Still without a leader until another operator approves: ${figure(waiting)}.` : note;
       onSent();
     }
@@ -196,7 +200,7 @@ async function submit(verb, items, form, button, onSent) {
     problem = sentence(error.message);
   }
 
-  buttons.forEach(other => { other.disabled = false; });
+  controls.forEach(other => { other.disabled = false; });
   answer.className = problem ? 'answer bad' : 'answer';
   update(answer, `${body.dryRun ? 'Nothing was changed. ' : ''}${headline}. `, bdi(`${problem} ${note}`.trim()));
   if (!body.dryRun && !problem && isShown()) {
@@ -207,6 +211,12 @@ async function submit(verb, items, form, button, onSent) {
   } else if (!body.dryRun) {
     toast(problem ? 'bad' : 'good', headline, `${problem} ${note}`.trim());
   }
+}
+
+/** An approval has promoted if its result has a later term than its row, which lacks the approvals given since it was listed. */
+function countPromoted(items, results) {
+  const terms = new Map(results.map(result => [result.election, result.term]));
+  return items.filter(({ row }) => terms.get(row.name) > row.term).length;
 }
 
 /** Shows each result in its row, moves the failures to the top, and returns the items that succeeded. */

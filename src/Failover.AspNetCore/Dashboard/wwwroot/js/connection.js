@@ -1,22 +1,18 @@
-// Whether the page's member is there, and what to do when it is not: wait a little, then go to another member's page.
+// Whether the page is current: the connection line, the notice and the tab's title.
 
 import { h, bdi, update } from './dom.js';
-import { isDialogOpen } from './dialog.js';
-import { findOwnPath, isDirect, otherPages } from './move.js';
+import { findOwnPath, otherPages } from './move.js';
+import { titleOf } from './totals.js';
 import { sentence } from './words.js';
 
-// After the first failure.
-const PATIENCE_MS = 2000;
 const MAX_LINKS = 5;
 
-/** Shows the connection, and moves the page. */
+/** Shows the connection, and marks the page while it is out of date. */
 export class Connection {
-  #lostAt = null;
+  #isLost = false;
   #text = document.getElementById('connection-text');
   #line = document.getElementById('connection');
   #notice = document.getElementById('notice');
-  #isStaying = false;
-  #isMoving = false;
   #view;
   #status = null;
   #reason = '';
@@ -24,24 +20,12 @@ export class Connection {
 
   constructor(view) {
     this.#view = view;
-    this.#notice.addEventListener('click', event => {
-      if (event.target.closest('[data-stay]')) {
-        this.#isStaying = true;
-        this.#show();
-      } else if (event.target.closest('[data-sign-in]')) {
-        location.reload();
-      }
-    });
+    this.#notice.addEventListener('click', event => event.target.closest('[data-sign-in]') && location.reload());
   }
 
-  /** The member has answered. */
-  alive() {
-    this.#lostAt = null;
-    this.#isStaying = false;
-  }
-
-  /** What it answered. */
+  /** What the member answered. */
   status(status) {
+    this.#isLost = false;
     this.#status = status;
     findOwnPath(status);
     this.#show();
@@ -51,31 +35,30 @@ export class Connection {
   lost(error) {
     this.#reason = error.status > 0 ? sentence(error.message) : '';
     this.#errorStatus = error.status;
-    const now = performance.now();
-    this.#lostAt ??= now;
+    this.#isLost = true;
     this.#show();
-    if (this.#status === null || this.#isStaying || this.#isMoving || isDialogOpen() || this.#isDenied()) {
-      return;
-    }
-    // One failure may be an accident; and without a network of its own the browser reaches no other member either.
-    const next = otherPages(this.#status, this.#view()).find(page => page.isLikely);
-    if (next && isDirect(this.#status) && navigator.onLine && now - this.#lostAt > PATIENCE_MS) {
-      this.#isMoving = true;
-      location.assign(next.url);
-    }
   }
 
-  #isDenied() {
-    return this.#errorStatus === 401 || this.#errorStatus === 403;
+  #isSignedOut() {
+    return this.#isLost && this.#errorStatus === 401;
+  }
+
+  /** Why the page may be out of date, or null. During an outage it is current, because it shows that no member leads. */
+  #whyOutdated() {
+    if (this.#isLost) {
+      return this.#isSignedOut() ? 'Signed out' : 'Disconnected';
+    }
+    return this.#status.hasSession || this.#status.outage ? null : 'No session';
   }
 
   #show() {
     const status = this.#status;
-    const isSignedOut = this.#lostAt !== null && this.#errorStatus === 401;
-    document.getElementById('main').classList.toggle('outdated', isSignedOut);
-    if (isSignedOut) {
+    const whyOutdated = this.#whyOutdated();
+    document.getElementById('main').classList.toggle('outdated', whyOutdated !== null);
+    update(document.head.querySelector('title'), titleOf(status, whyOutdated));
+    if (this.#isSignedOut()) {
       this.#offerSignIn();
-    } else if (this.#lostAt !== null) {
+    } else if (this.#isLost) {
       this.#line.className = 'connection bad';
       update(this.#text, status ? `Disconnected from ${status.member}` : 'Disconnected');
       this.#warn(status ? `The connection to ${status.member} is lost. This page is out of date.` : 'The dashboard could not be loaded from this member.', true);
@@ -98,7 +81,6 @@ export class Connection {
   }
 
   #offerSignIn() {
-    document.title = 'Signed out · Failover';
     this.#line.className = 'connection bad';
     update(this.#text, 'Signed out');
     this.#notice.hidden = false;
@@ -111,16 +93,12 @@ export class Connection {
   #warn(text, isLost) {
     // Without a majority the others are not there either.
     const pages = this.#status && (isLost || !this.#status.outage) ? otherPages(this.#status, this.#view()) : [];
-    const willMove = isLost && this.#status && isDirect(this.#status) && !this.#isStaying && !this.#isDenied() && pages.some(page => page.isLikely);
     this.#notice.hidden = false;
     this.#notice.classList.toggle('bad', !isLost && Boolean(this.#status?.outage));
     update(this.#notice,
-      h('p', null, h('strong', null, bdi(text)), ' ', isLost ? bdi(this.#reason) : null,
-        willMove ? ' This page will move to another member shortly.' : null,
-        willMove && isDialogOpen() ? ' It stays until the dialog is closed.' : null),
+      h('p', null, h('strong', null, bdi(text)), ' ', isLost ? bdi(this.#reason) : null),
       this.#status?.certificateWarning ? h('p', null, h('strong', null, bdi(this.#status.certificateWarning))) : null,
       pages.length > 0 && h('p', { class: 'actions' },
-        pages.slice(0, MAX_LINKS).map(page => h('a', { class: 'button', href: page.url, 'data-key': page.name }, 'Go to ', bdi(page.name))),
-        willMove ? h('button', { type: 'button', class: 'quiet', 'data-stay': true }, 'Stay here') : null));
+        pages.slice(0, MAX_LINKS).map(page => h('a', { class: 'button', href: page.url, 'data-key': page.name }, 'Go to ', bdi(page.name)))));
   }
 }

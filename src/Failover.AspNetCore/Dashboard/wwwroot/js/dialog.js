@@ -26,6 +26,7 @@ export async function ask(verb, subject, status) {
     event.preventDefault();
     send({ verb, subject, released }, form, answer, event.submitter);
   });
+  onDryRunOutdated(form, () => update(answer));
   show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released, verb === 'drain'), preview ?? [], form]);
   open = command.isAboutMember || command.route ? null : { verb, subject, warning, form };
   markFormerCandidates(form, subject);
@@ -58,6 +59,16 @@ export const formButtons = (go, kind) => h('div', { class: 'actions end' },
   h('button', { type: 'submit', value: 'try' }, 'Dry run'),
   h('button', { type: 'submit', value: 'go', class: kind }, go));
 
+/** Calls `clear` when a field other than the reason changes after a dry run, whose result then describes another command. */
+export function onDryRunOutdated(form, clear) {
+  let isTrial = false;
+  form.addEventListener('submit', event => { isTrial = event.submitter?.value === 'try'; });
+  form.addEventListener('input', event => isTrial && event.target.name !== 'reason' && clear());
+}
+
+/** The controls to disable during a request, so that its result matches the fields. */
+export const controlsOf = form => form.querySelectorAll('button[type=submit], select, input:not([name=reason])');
+
 /** The election whose details an open dialog depends on, if any. */
 export const watchedElection = () => open?.subject.name;
 
@@ -76,8 +87,8 @@ async function send({ verb, subject, released }, form, answer, button) {
   const values = new FormData(form);
   const reason = oneLine(values.get('reason') ?? '');
   const body = { ...commands[verb].body(values, subject), ...(reason ? { reason } : {}), ...(isTrial ? { dryRun: true } : {}) };
-  const buttons = form.querySelectorAll('button[type=submit]');
-  buttons.forEach(other => { other.disabled = true; });
+  const controls = controlsOf(form);
+  controls.forEach(other => { other.disabled = true; });
   // The dialog may be closed meanwhile, and another one opened.
   const isShown = () => dialog.open && form.isConnected;
   answer.className = 'answer';
@@ -105,7 +116,7 @@ async function send({ verb, subject, released }, form, answer, button) {
       toast('bad', `${commands[verb].go}: ${headline}`, sentence(error.message));
     }
   } finally {
-    buttons.forEach(other => { other.disabled = false; });
+    controls.forEach(other => { other.disabled = false; });
     if (isShown()) {
       button?.focus(); // It lost the focus when it was disabled.
     }
@@ -121,11 +132,14 @@ async function tell(verb, result, released) {
   const vacant = await leftVacant(released);
   const requested = vacant.filter(row => row.request && !row.isPaused);
   const problem = vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : `${count(vacant.length, 'election')} have no leader`;
+  const actions = requested.length > 1
+    ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests' }, 'Show the requests')]
+    : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`));
+
+  // The toast would outlast the vacancy, which the page shows for as long as it lasts.
   toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, but ${problem}` : ''}`,
     sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result),
-    requested.length > 1
-      ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests' }, 'Show the requests')]
-      : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`)));
+    { actions, expires: true });
 }
 
 const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');
@@ -185,6 +199,3 @@ dialog.addEventListener('close', () => {
   open = null;
   opener?.isConnected ? opener.focus() : document.getElementById('main').focus({ preventScroll: true });
 });
-
-/** Whether somebody is at it. */
-export const isDialogOpen = () => dialog.open;

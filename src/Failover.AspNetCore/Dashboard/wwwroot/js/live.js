@@ -11,7 +11,7 @@ const MIN_INTERVAL_MS = 200;
 
 const delay = ms => new Promise(resolve => setTimeout(resolve, ms));
 
-/** Calls `on.status(overview)`, `on.alive()` and `on.lost(error)`. `on.query()` returns the parameters of the rows to read. */
+/** Calls `on.status(overview)` and `on.lost(error)`. `on.query()` returns the parameters of the rows to read. */
 export class Live {
   #on;
   #source = null;
@@ -56,17 +56,12 @@ export class Live {
       this.#last = await readOverview(query, this.#last, TIMEOUT_MS);
     } catch (error) {
       // The stream would reconnect by itself, and each attempt could begin a sign-in.
-      const isSignedOut = error.status === 401;
-      if (isSignedOut) {
+      if (error.status === 401) {
         this.#source?.close();
       }
-      // A hidden page does not move to another member.
-      if (!document.hidden || isSignedOut) {
-        this.#on.lost(error);
-      }
+      this.#on.lost(error);
       return;
     }
-    this.#on.alive();
     this.#listen();
     if (JSON.stringify(query) === JSON.stringify(this.#on.query())) {
       this.#on.status(this.#last);

@@ -16,7 +16,7 @@ import { Selection, selectionBar } from './selection.js';
 import { electionTable, pageButtons, stateFilters } from './table.js';
 import { Times } from './times.js';
 import { toast } from './toasts.js';
-import { clusterName, titleOf, totalTiles } from './totals.js';
+import { clusterName, totalTiles } from './totals.js';
 import { endVacancies, vacancyLines } from './vacancies.js';
 import { readView, shareable, writeView } from './view.js';
 import { count, keepNames, sentence } from './words.js';
@@ -51,7 +51,6 @@ const live = new Live({
     details: [...openElections, watchedElection() ?? ''].join(),
   }),
   status: take,
-  alive: () => connection.alive(),
   lost: error => connection.lost(error),
 });
 
@@ -71,7 +70,7 @@ function take(next) {
   if (before) {
     announce(changes(before, status));
   } else {
-    welcome();
+    writeView(view);
   }
   tellDialog(status);
   draw();
@@ -79,17 +78,9 @@ function take(next) {
   learn(status).then(isNews => isNews && draw());
 }
 
-function welcome() {
-  if (view.from && view.from !== status.member) {
-    toast('good', `Moved here from ${view.from}`, `This page is now connected to ${status.member}.`);
-  }
-  writeView(view);
-}
-
 function draw() {
   const focused = document.activeElement;
   update(at('cluster-id'), clusterName(status));
-  update(document.head.querySelector('title'), titleOf(status));
   update(at('vacancies'), vacancyLines(status));
   update(at('totals'), totalTiles(status));
   drawElections();
@@ -107,11 +98,17 @@ const isOpen = name => openElections.has(name) || (status.matches === 1 && name 
 
 const isFiltered = () => Boolean(view.name || view.state || view.member);
 
+// A stopped replica with a generated name is no longer a member, but its vacancies still name it.
+const filterableMembers = () => [
+  ...status.members.filter(member => member.isCandidate || !member.isUp).map(member => member.name),
+  ...status.vacancies.map(line => line.member),
+];
+
 function drawElections() {
   const { totals } = status;
   at('election-filters').hidden = totals.elections <= MAX_UNFILTERED && !isFiltered();
   update(at('election-states'), stateFilters(totals, view.state));
-  fillChoice(at('election-member'), 'All members', status.members.filter(member => member.isCandidate || !member.isUp).map(member => member.name), view.member);
+  fillChoice(at('election-member'), 'All members', filterableMembers(), view.member);
   at('selection').hidden = !mayOperateAny() || (status.selected < 2 && selection.size === 0);
   update(at('selection'), selectionBar(selection, status, isFiltered()));
   times.windowSeconds = Number(view.window);
@@ -185,6 +182,9 @@ function chooseAudit(election) {
 
 const shownElections = () => status.rows.map(row => row.election).filter(Boolean);
 
+// Without a search text, `set` spares reading the other elections.
+const readFiltered = (set = '') => readSelection({ name: view.name || set, member: view.member, state: view.state });
+
 // What an element with `data-do` does; the argument is its `data-name`.
 const ACTIONS = {
   'toggle': name => {
@@ -203,10 +203,10 @@ const ACTIONS = {
   'select-page': (_, box) => selection.choose(shownElections().filter(row => mayOperate(row.name)), box.checked),
   'select-none': () => selection.clear(),
   'commands': async () => {
-    const rows = selection.size > 0 ? [...selection.values()] : await readSelection({ name: view.name, member: view.member, state: view.state });
+    const rows = selection.size > 0 ? [...selection.values()] : await readFiltered();
     openMenu(count(rows.length, 'election'), rows, () => selection.clear());
   },
-  'set-commands': async name => openMenu(name, (await readSelection({ name })).filter(row => row.set === name)),
+  'set-commands': async name => openMenu(name, (await readFiltered(name)).filter(row => row.set === name)),
   'end-vacancies': vacancy => endVacancies(status.vacancies, vacancy || null),
   'audit': name => { goTo('audit-heading'); return chooseAudit(name); },
 };
@@ -239,7 +239,7 @@ async function attempt(action) {
   try {
     await action();
   } catch (error) {
-    toast('bad', 'The data could not be read.', sentence(error.message));
+    toast('bad', 'The data could not be read.', sentence(error.message), { expires: true });
   }
   if (status) {
     draw();

@@ -1,5 +1,5 @@
-// The way to another member's page. A page may talk to its own member only (content security policy, and no CORS), so when that one dies
-// the page does not reach for the others: it goes there, and takes along what it was showing.
+// The links to the other members' pages, with the current view. A page may connect only to its own member (content security policy, and
+// no CORS), so it cannot check whether a link works, and never follows one by itself.
 
 import { read } from './api.js';
 
@@ -24,11 +24,11 @@ export function otherPages(status, view) {
   return status.members
     .filter(member => member.name !== status.member && baseOf(member.address))
     .sort((a, b) => weight(b, status) - weight(a, status) || (a.name < b.name ? -1 : 1))
-    .map(member => ({ name: member.name, isLikely: member.session !== null, url: pageOf(baseOf(member.address), below, view, status.member) }));
+    .map(member => ({ name: member.name, url: pageOf(baseOf(member.address), below, view) }));
 }
 
-/** Whether this page was opened at its member's own address. Behind a proxy or balancer that one finds another member by itself. */
-export function isDirect(status) {
+/** Whether this page was opened at its member's own address. */
+function isDirect(status) {
   const base = baseOf(status.members.find(member => member.name === status.member)?.address);
   return base !== null && base.protocol === location.protocol && portOf(base) === portOf(location)
     && (base.hostname === location.hostname || (LOOPBACK.includes(base.hostname) && LOOPBACK.includes(location.hostname)));
@@ -55,10 +55,10 @@ function pathBelow(base) {
   return ownPath.startsWith(`${start}/`) ? ownPath.slice(start.length) : ownPath;
 }
 
-function pageOf(base, below, view, from) {
+function pageOf(base, below, view) {
   const url = new URL(base);
   url.pathname = base.pathname.replace(/\/$/, '') + below;
   url.search = '';
-  url.hash = new URLSearchParams({ ...view, from }).toString();
+  url.hash = new URLSearchParams(view).toString();
   return url.href;
 }

@@ -5,8 +5,8 @@ import { h, bdi } from './dom.js';
 const SHOWN_MS = 12_000;
 const MOST = 4;
 
-/** Shows a message, and what to do next; problems stay until they are dismissed. */
-export function toast(kind, headline, detail, actions = []) {
+/** Shows a message, and what to do next; a problem stays until it is dismissed, unless it `expires`. */
+export function toast(kind, headline, detail, { actions = [], expires = kind === 'good' } = {}) {
   const close = h('button', { type: 'button', class: 'quiet', 'aria-label': 'Dismiss' }, '×');
   const box = h('div', { class: `toast ${kind}` }, h('div', null, h('strong', null, headline), detail ? h('p', null, bdi(detail)) : null, actions.length > 0 ? h('div', { class: 'actions' }, actions) : null), close);
   close.addEventListener('click', () => box.remove());
@@ -16,7 +16,7 @@ export function toast(kind, headline, detail, actions = []) {
   while (host.children.length > MOST) {
     host.firstElementChild.remove();
   }
-  if (kind === 'good') {
+  if (expires) {
     setTimeout(() => box.remove(), SHOWN_MS);
   }
 }

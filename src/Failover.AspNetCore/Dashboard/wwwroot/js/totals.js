@@ -10,15 +10,17 @@ const DEFAULT_CLUSTER = 'failover';
 /** The cluster's name, unless it is the default, which would only repeat the product's. */
 export const clusterName = ({ clusterId }) => (clusterId.toLowerCase() === DEFAULT_CLUSTER ? '' : clusterId);
 
-/** The tab's title, which reports the worst problem first. */
-export function titleOf(status) {
+/** The tab's title, which reports the worst problem first. `status` is null if the page has never been current. */
+export const titleOf = (status, whyOutdated) =>
+  [whyOutdated ?? problemOf(status), 'Failover', status && clusterName(status)].filter(Boolean).join(' · ');
+
+function problemOf(status) {
   const { elections, led, requests, failing, longestVacancy, vacantSince } = status.totals;
   const others = elections - led > 1 ? ` (and ${figure(elections - led - 1)} more)` : '';
-  const problem = status.outage ? 'No majority'
+  return status.outage ? 'No majority'
     : longestVacancy ? `${requests > 0 ? `(${requests}) ` : ''}${displayName(longestVacancy)}: no leader for ${lasting(vacantSince)}${others}`
       : failing > 0 ? `${count(failing, 'election')} failing`
         : status.voterWarning ? `${count(status.voters.down.length, 'voter')} down` : '';
-  return [problem, 'Failover', clusterName(status)].filter(Boolean).join(' · ');
 }
 
 /** The four tiles. */

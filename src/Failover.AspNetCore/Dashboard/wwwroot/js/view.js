@@ -1,4 +1,4 @@
-// What the page shows, in the part of its address behind '#': so it survives a reload, and the move to another member.
+// What the page shows, in the part of its address behind '#': so it survives a reload, and a link to another member.
 
 import { isBackingOff } from './redirects.js';
 
@@ -23,7 +23,7 @@ export function readView() {
   const given = new URLSearchParams(location.hash.slice(1));
   given.set('name', given.get('name') ?? given.get('find') ?? '');
   given.set('state', STATE_ALIASES.get(given.get('state')) ?? given.get('state') ?? '');
-  return Object.fromEntries(Object.entries({ ...FIELDS, from: [NAME, ''] })
+  return Object.fromEntries(Object.entries(FIELDS)
     .map(([key, [syntax, otherwise]]) => [key, syntax.test(given.get(key) ?? '') ? given.get(key) : otherwise]));
 }
 
