@@ -28,7 +28,7 @@ internal static class HtmlReport
             .Append("</div></div>");
         body.Append("<p>").Append(Encode(report.Verdict())).Append("</p>");
         body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p>");
-        body.Append("<h2>Measured in this run</h2>");
+        body.Append("<h2>Measurements</h2>");
         body.Append("<p>The same faults are injected at the same time into clusters of three real processes under the same load.</p>");
         body.Append(Table("Measurements", ReportTables.Measured(report)));
         body.Append(report.Violations.Any()

@@ -16,7 +16,7 @@ internal static class MarkdownReport
         }
 
         text.AppendLine(report.WhatIsLost()).AppendLine();
-        text.AppendLine("## Measured in this run").AppendLine();
+        text.AppendLine("## Measurements").AppendLine();
         Append(text, ReportTables.Measured(report));
         foreach (var violation in report.Violations.DefaultIfEmpty(
             "All checks passed (one leader at a time, increasing terms, no lost or duplicate results) in every scenario and mode."))

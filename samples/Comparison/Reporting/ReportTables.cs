@@ -41,7 +41,7 @@ internal static class ReportTables
         List<IReadOnlyList<string>> rows =
         [
             ["tasks per second per cluster", Words.Number(work.TasksPerSecond)],
-            ["operator reaction in this run: median, spread", $"{Words.Number(person.MedianSeconds)} s, {Words.Number(person.Spread)}"],
+            ["simulated operator reaction: median, spread", $"{Words.Number(person.MedianSeconds)} s, {Words.Number(person.Spread)}"],
             ["a promotion is false if the old leader was back within", Words.Time(year.FalseWithinSeconds)],
             ["cost of a false promotion, in addition to its downtime", Words.Time(year.MinutesPerFalsePromotion * 60)],
             ["share of faults at night", $"{year.NightShare * 100:F0} %"],

@@ -6,11 +6,9 @@ using Comparison.Serving;
 namespace Comparison.Reporting;
 
 /// <summary>The report's controls: the cost of a false promotion, the reaction time, the delay and the freeze duration.</summary>
+/// <remarks>The sliders disable autocomplete, because a browser would restore their positions without updating the figures.</remarks>
 internal static class YearControls
 {
-    /// <summary>Losses within this share of each other count as equal, because the measurements vary by more.</summary>
-    private const double Tie = 0.1;
-
     private static readonly string Code = PageFiles.Read("report/year.js");
 
     /// <summary>Returns the first screen: two sliders, and a bar for each policy. All are described before any of them wins.</summary>
@@ -19,9 +17,10 @@ internal static class YearControls
         <p>Replacing a leader that was about to return means cold caches, repeated work and an investigation. Choose the downtime that
         would be just as bad.</p>
         <p class="slider"><label for="price">Cost of one false promotion</label>
-        <input type="range" id="price" min="0" max="100" step="1"><output aria-live="off" class="price-words">0 s</output></p>
+        <input type="range" autocomplete="off" id="price" min="0" max="100" step="1">
+        <output aria-live="off" class="price-words">0 s</output></p>
         <p class="slider"><label for="reaction">Operator reaction time, day and night</label>
-        <input type="range" id="reaction" min="0" max="100" step="1">{Reaction()}</p>
+        <input type="range" autocomplete="off" id="reaction" min="0" max="100" step="1">{Reaction()}</p>
         <p class="caption"><b>Minutes lost per year</b><span><span class="key downtime"></span>Without a leader</span>
         <span><span class="key mistakes"></span>Cost of false promotions</span></p>
         {Policy(PromotionMode.Automatic.Key, PromotionMode.Automatic.Title, PromotionMode.Automatic.Says)}
@@ -36,7 +35,7 @@ internal static class YearControls
     public static string Write(Report report) => $"""
         <div class="price">
         <label for="delay">Delay before promoting</label>
-        <input type="range" id="delay" min="0" max="100" step="1">
+        <input type="range" autocomplete="off" id="delay" min="0" max="100" step="1">
         {Delay(report)}
         {FreezeSlider(report)}
         </div>
@@ -50,7 +49,6 @@ internal static class YearControls
         var reactions = Report.SampleReactions(steps: 120);
         var figures = new
         {
-            tie = Tie,
             delay = report.Script.Year.DelaySeconds,
             reaction = Report.ReactionSeconds,
             reactions = reactions.Select(Round),
@@ -83,7 +81,7 @@ internal static class YearControls
     private static string FreezeSlider(Report report) => report.FreezeChoices is [var first, _, ..] choices
         ? $"""
             <label for="freeze">Freeze duration</label>
-            <input type="range" id="freeze" min="0" max="{choices.Count - 1}" step="1" value="0">
+            <input type="range" autocomplete="off" id="freeze" min="0" max="{choices.Count - 1}" step="1" value="0">
             <output aria-live="off" id="freeze-words">{first.Length}</output>
             """
         : "";

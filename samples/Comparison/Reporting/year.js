@@ -4,7 +4,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 const LEFT = 56, RIGHT = 706, TOP = 16, BOTTOM = 256, LINES = 4, MOST_PRICE = 3600, MOST_REACTION = 14400;
 const $ = id => document.getElementById(id);
 const plot = document.querySelector('#year > svg');
-const { reactions, freezes, tie } = figures;
+const { reactions, freezes } = figures;
 let modes, automatic, approval;
 
 function chooseFreezes(index) {
@@ -72,9 +72,9 @@ function draw(price, reaction, delay) {
 function verdictOf(price, reaction, delay) {
   const [now, approved, delayed] = [lossAt(automatic, reaction, price), lossAt(approval, reaction, price), lossAt(approval, delay, price)];
   const limited = lossAt(modes.find(mode => mode.key === 'limits'), reaction, price);
-  return limited < (1 - tie) * Math.min(now, approved, delayed) ? 'Automatic within limits loses least.'
-    : now <= Math.min(approved, delayed) ? 'Immediate automatic promotion loses least.'
-    : Math.abs(approved - delayed) <= tie * approved ? `Waiting pays off, but a delay of ${words(delay)} does as well as an operator.`
+  return now <= Math.min(limited, approved, delayed) ? 'Immediate automatic promotion loses least.'
+    : limited <= Math.min(approved, delayed) ? 'Automatic within limits loses least.'
+    : short(approved) === short(delayed) ? `Waiting pays off, but a delay of ${words(delay)} does as well as an operator.`
     : delayed < approved ? `Automatic promotion after ${words(delay)} loses least.`
     : `Approval loses least, but only by its timing: a delay of ${words(reaction)} would do the same.`;
 }

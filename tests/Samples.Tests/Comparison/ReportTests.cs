@@ -75,6 +75,17 @@ public sealed partial class ReportTests
     }
 
     [Fact]
+    public void No_report_claims_that_its_figures_come_from_the_current_run()
+    {
+        string[] pages = [HtmlReport.Write(Report), PageFiles.Read("report/finished.html")];
+        var markdown = MarkdownReport.Write(Report);
+
+        Assert.All(pages, page => Assert.Contains("<h2>Measurements</h2>", page, StringComparison.Ordinal));
+        Assert.Contains("## Measurements", markdown, StringComparison.Ordinal);
+        Assert.All([.. pages, markdown], text => Assert.DoesNotContain("this run", text, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void The_reader_selects_the_freeze_duration()
     {
         var freeze = Report.Outcomes[1] with { Fault = "hang-leader", PerYear = 30 };
@@ -89,6 +100,7 @@ public sealed partial class ReportTests
         // 60 crashes of 7.5 s, and 40 freezes that wait 3 s for the request and 7 s for the operator.
         Assert.Equal(((60 * 7.5) + (40 * 10)) / 60, report.FreezeChoices[2].Year.Of("approval", 7).DowntimeMinutes, precision: 6);
         Assert.Contains("id=\"freeze\"", HtmlReport.Write(report), StringComparison.Ordinal);
+        Assert.Equal(4, Regex.Count(HtmlReport.Write(report), "<input type=\"range\" autocomplete=\"off\""));
         Assert.DoesNotContain("id=\"freeze\"", HtmlReport.Write(Report), StringComparison.Ordinal);
     }
 
