@@ -120,7 +120,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await page.EndFaultAsync();
         await page.SettleAsync();
 
-        await page.Button("Start over").ClickAsync();
+        await page.StartOverAsync();
 
         await Expect(page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
         await Expect(page.Page.Locator("#about")).ToHaveTextAsync("Experiment 1 · Kill the leader");
@@ -178,6 +178,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         var outcome = phone.Locator("#prediction .outcome p:not(.name)");
         await Expect(page.Next).ToBeVisibleAsync();
         await Expect(outcome).ToHaveTextAsync(["No", (await page.Page.Locator("#lesson").TextContentAsync())!]);
+        await Expect(phone.Locator("#outcomes h2")).ToHaveTextAsync(new Regex(@"^n\d was promoted$"));
         await view.ScreenshotAsync("comparison-phone-outcome");
 
         await page.SelectDurationAsync(5);

@@ -202,6 +202,48 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Start_over_deletes_the_results_only_after_a_confirmation()
+    {
+        // The watched page would dismiss the dialog.
+        var tab = await _view.Page.Context.NewPageAsync();
+        Queue<bool> answers = new([false, true]);
+        tab.Dialog += async (_, dialog) => await (answers.Dequeue() ? dialog.AcceptAsync() : dialog.DismissAsync());
+        await RecordedLesson.OpenAsync(tab);
+        await tab.RouteAsync("**/start-over", route => route.FulfillAsync(new() { Status = 204 }));
+        await RecordedLesson.ShowAsync(tab, _lesson["crash"]!);
+
+        await tab.Locator("#over").ClickAsync();
+        await tab.Locator("#over").ClickAsync();
+
+        await Expect(tab.Locator("#hint")).ToContainTextAsync("were reset");
+        Assert.Empty(answers);
+        Assert.Single(_view.Requested, url => url.EndsWith("/start-over", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_projector_reconnects_when_the_browser_gives_up_on_its_stream()
+    {
+        await RecordedLesson.OpenAsync(_view.Page);
+        await _view.Page.RouteAsync("**/events", route => route.AbortAsync());
+        await _view.Page.EvaluateAsync("() => { window.setTimeout = callback => callback(); }");
+
+        await _view.Page.EvaluateAsync("() => { window.source.close(); return window.source.onerror(); }");
+
+        Assert.Equal(2, await _view.Page.EvaluateAsync<int>("() => window.sources.length"));
+    }
+
+    [Fact]
+    public async Task A_phone_shows_only_the_duration_that_the_projector_shows()
+    {
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+
+        await ShowAsync(_lesson["freeze"]!["phone"]!);
+
+        await Expect(_view.Page.Locator("#prediction")).ToContainTextAsync((string)_lesson["freeze"]!["phone"]!["lesson"]!["conclusion"]!);
+        Assert.Matches(@"^n\d was promoted$", await _view.Page.Locator("#outcomes h2").TextContentAsync());
+    }
+
+    [Fact]
     public async Task A_phone_asks_for_another_vote_when_the_request_was_revised()
     {
         var state = _lesson["tie"]!["phone"]!;

@@ -145,7 +145,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
 
         await Expect(_page.Page.Locator("#question")).ToHaveTextAsync(revealed);
-        await Expect(_phones[0].Page.Locator("#outcomes")).ToContainTextAsync(new Regex(@"n\d was promoted after .+You voted to approve"));
+        await Expect(_phones[0].Page.Locator("#outcomes")).ToContainTextAsync(new Regex(@"n\d was promoted.*You voted to approve"));
         await _page.EndFaultAsync();
         await _page.SettleAsync();
 
@@ -294,16 +294,15 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
     private async Task JoinAsync()
     {
-        // This is the URL in the QR code.
         var phone = await chromium.OpenAsync(390, height: 844);
-        await phone.Page.GotoAsync($"{comparison.Phones.Address}#{comparison.Phones.Code}");
+        await phone.Page.GotoAsync(comparison.ScannedAddress);
         _phones.Add(phone);
     }
 
     /// <summary>Checks the layout, and records what the projector and a phone receive.</summary>
     private async Task InspectAsync(string name)
     {
-        var phone = await _phones[0].Page.EvaluateAsync<string>("() => sessionStorage.getItem('phone')");
+        var phone = await _phones[0].Page.EvaluateAsync<string>("() => localStorage.getItem('phone')");
         var states = await Task.WhenAll(comparison.SnapshotAsync(), comparison.PhoneStateAsync(phone));
         (states[0]["phone"], _snapshots[name]) = (states[1], states[0]);
         RecordedLesson.Save(_snapshots);
@@ -322,7 +321,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
     private async Task StartOverAsync()
     {
-        await _page.Button("Start over").ClickAsync();
+        await _page.StartOverAsync();
         await Expect(_page.Page.Locator("#hint")).ToContainTextAsync("were reset");
         await Expect(_page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
     }

@@ -79,14 +79,11 @@ public sealed class SleepingPhoneTests(Chromium chromium) : IAsyncLifetime
         await Expect(_phone.Page.Locator("#prediction h2")).ToHaveTextAsync((string)state["lesson"]!["asks"]!);
     }
 
-    private async Task SleepAndWakeAsync() => await _phone.Page.EvaluateAsync("""
-        () => {
-          for (const value of [true, false]) {
-            Object.defineProperty(document, 'hidden', { value, configurable: true });
-            document.dispatchEvent(new Event('visibilitychange'));
-          }
-        }
-        """);
+    private async Task SleepAndWakeAsync()
+    {
+        await StudentBrowser.SetHiddenAsync(_phone.Page, true);
+        await StudentBrowser.SetHiddenAsync(_phone.Page, false);
+    }
 
     /// <summary>Fails a stream so that the browser would not reconnect it, and waits until the page has handled the error.</summary>
     private async Task FailStreamAsync(int index) =>

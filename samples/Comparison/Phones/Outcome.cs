@@ -6,11 +6,10 @@ namespace Comparison.Phones;
 /// <summary>The outcome of a promotion request.</summary>
 /// <param name="Request">The request's number.</param>
 /// <param name="Member">The resulting leader, or null while there is none.</param>
-/// <param name="AfterSeconds">The time from the request to the end of the vacancy, or 0 while there is no leader.</param>
 /// <param name="OldLeader">The previous leader.</param>
 /// <param name="IsReturn">Whether the old leader returned before another member was promoted.</param>
 /// <param name="IsFalse">Whether the promotion was false, because the old leader returned soon afterwards.</param>
-internal sealed record Outcome(long Request, string? Member, double AfterSeconds, string OldLeader, bool IsReturn, bool IsFalse)
+internal sealed record Outcome(long Request, string? Member, string OldLeader, bool IsReturn, bool IsFalse)
 {
     /// <summary>Returns the outcome of the last closed request, or null if it was opened before a time in nanoseconds.</summary>
     public static Outcome? Of(Column column, long since, long now)
@@ -25,7 +24,6 @@ internal sealed record Outcome(long Request, string? Member, double AfterSeconds
         return new Outcome(
             last.Number,
             vacancy.After?.Instance.Member,
-            vacancy.After is null ? 0 : Math.Max(0, (vacancy.Until - last.SeenAt) / 1e9),
             vacancy.Before.Instance.Member,
             vacancy is { After: not null, ByAnother: false },
             vacancy.IsFalse(ExperimentFigures.FalseWithinSeconds));

@@ -4,6 +4,7 @@ using Comparison.Faults;
 namespace Comparison.Serving;
 
 /// <summary>What the page shows, at one instant.</summary>
+/// <param name="ServerId">Differs for each start of the server, so that an open page can detect a restart.</param>
 /// <param name="WaitsFor">What startup is still waiting for, or null.</param>
 /// <param name="Playing">The key of the active fault, or null.</param>
 /// <param name="Question">The current experiment.</param>
@@ -17,6 +18,7 @@ namespace Comparison.Serving;
 /// <param name="Results">The results of the experiments.</param>
 /// <param name="Phones">The class with its phones, or null.</param>
 internal sealed record Snapshot(
+    Guid ServerId,
     string? WaitsFor,
     string? Playing,
     QuestionSnapshot Question,
@@ -42,6 +44,7 @@ internal sealed record Snapshot(
         var window = experiments is [.., var latest] ? ExperimentWindow.Of(latest, stage.Columns, isSecret, now) : null;
         var (waitsFor, playing) = (stage.WaitsFor(), stage.Playing);
         return new Snapshot(
+            stage.Id,
             waitsFor,
             playing?.Key,
             QuestionSnapshot.Of(question, stage.Columns.Select(column => column.Mode.Key)),

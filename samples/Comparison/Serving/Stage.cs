@@ -19,6 +19,8 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     private Task _injection = Task.CompletedTask;
     private TaskCompletionSource _endEarly = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    public Guid Id { get; } = Guid.NewGuid();
+
     public IReadOnlyList<Column> Columns { get; } = columns;
 
     public ExperimentLog Experiments { get; } = new(columns);

@@ -14,4 +14,4 @@ window.EventSource = class {
     this.readyState = EventSource.CLOSED;
   }
 };
-sessionStorage.setItem('phone', 'joined');
+localStorage.setItem('phone', 'joined');

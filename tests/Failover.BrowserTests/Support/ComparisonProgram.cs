@@ -19,11 +19,12 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     };
 
     private readonly ConcurrentQueue<string> _output = new();
-    private readonly TaskCompletionSource<string> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Closes an event stream at once instead of draining it, because a phone may have only a few connections.</summary>
     private readonly HttpClient _http = new(new SocketsHttpHandler { ResponseDrainTimeout = TimeSpan.Zero });
 
+    private TaskCompletionSource<string> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private string[] _ports = ["--port", "0", "--phones", "0"];
     private MemberProcess? _process;
 
     /// <summary>Starts the program on the first call, and returns the URL of its page once the lesson can begin.</summary>
@@ -32,11 +33,21 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
         _process ??= MemberProcess.Start(
             "comparison",
             Path.Combine(AppContext.BaseDirectory, "Comparison.dll"),
-            ["--port", "0", "--phones", "0", "--end-with-input"],
+            [.. _ports, "--end-with-input"],
             Read,
             GitHubActions);
         await Task.WhenAny(_address.Task, _process.Exited).WaitAsync(HangTimeout, TimeProvider.System, TestContext.Current.CancellationToken);
         return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison exited: {Output}");
+    }
+
+    /// <summary>Stops the program and starts it on the same ports. Completes once the lesson can begin again.</summary>
+    public async Task RestartAsync()
+    {
+        _ports = ["--port", $"{new Uri(await AddressAsync()).Port}", "--phones", $"{new Uri(Phones.Address).Port}"];
+        await StopAsync();
+        _output.Clear();
+        _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await AddressAsync();
     }
 
     public string Output => string.Join(Environment.NewLine, _output);
@@ -47,6 +58,9 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     /// <summary>The loopback URL of the phones' page, and the join code.</summary>
     public (string Address, string Code) Phones =>
         (PhoneLine().Match(Output).Result("http://127.0.0.1:$1/"), PhoneLine().Match(Output).Groups[2].Value);
+
+    /// <summary>The loopback form of the URL in the QR code.</summary>
+    public string ScannedAddress => $"{Phones.Address}#{Phones.Code}";
 
     /// <summary>Returns the events in the log files of a cluster's members, each with the member that logged it.</summary>
     public IEnumerable<(string Member, JsonNode Event)> ReadLogs(string mode)
@@ -81,6 +95,11 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     public async ValueTask DisposeAsync()
     {
         _http.Dispose();
+        await StopAsync();
+    }
+
+    private async Task StopAsync()
+    {
         if (_process is null)
         {
             return;
@@ -90,6 +109,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
         _process.Send(ProcessSignal.Terminate);
         await Task.WhenAny(_process.Exited, Task.Delay(HangTimeout, TimeProvider.System));
         await _process.DisposeAsync();
+        _process = null;
     }
 
     private void Read(string coloredLine)

@@ -138,6 +138,13 @@ internal sealed class ComparisonView(WatchedPage view)
         }
     }
 
+    /// <summary>Clicks Start over and confirms. It replaces the dialog, which <see cref="WatchedPage"/> would dismiss.</summary>
+    public async Task StartOverAsync()
+    {
+        await Page.EvaluateAsync("() => { window.confirm = () => true; }");
+        await Button("Start over").ClickAsync();
+    }
+
     /// <summary>Ends the fault early, unless it has already ended.</summary>
     public Task EndFaultAsync() => ClickIfPresentAsync(Active);
 

@@ -349,7 +349,8 @@ public sealed class ExperimentTests : IAsyncDisposable
 
         Lead(_automatic, "n2", term: 2, at: 13);
         _approval.State.Update([Parse("""{ "elections": [{ "term": 1 }] }""")], Time(13));
-        return JsonSerializer.Serialize(At(15)) + PhoneAt(15, new Question(Surprise.Info).Close(Surprise.Info, seconds));
+        var projector = At(15) with { ServerId = Guid.Empty };
+        return JsonSerializer.Serialize(projector) + PhoneAt(15, new Question(Surprise.Info).Close(Surprise.Info, seconds));
     }
 
     private static JsonElement Parse(string json) => JsonSerializer.Deserialize<JsonElement>(json);

@@ -15,6 +15,7 @@ async function run() {
 }
 
 async function startOver() {
+  if (!confirm('Start over? This deletes all results, predictions and votes.')) return;
   const { status, error } = await post('start-over', {});
   hint(status === 409 ? 'Wait until the experiment has finished.' : error ?? 'The results, the report and the promotion limit were reset.');
   if (error) return;

@@ -8,6 +8,7 @@ import { offerReplay } from './replay.js';
 import { showRequest } from './request.js';
 import { showResults } from './results.js';
 import { showSeat } from './seat.js';
+import { subscribe } from './stream.js';
 import { currentView } from './views.js';
 import { $, count, group, make, replace, say, seconds } from './words.js';
 
@@ -110,10 +111,17 @@ addEventListener('change', render);
 addEventListener('resize', render);
 matchMedia('print').addEventListener('change', render);
 
-const events = new EventSource('events');
-events.onmessage = message => {
-  say($('connection'), '');
-  snapshot = JSON.parse(message.data);
-  render();
-};
-events.onerror = () => say($('connection'), 'The lesson’s server does not respond. Reconnecting …');
+const close = subscribe('events', {
+  onState(state) {
+    // A restarted server has another QR code, may have other clusters, and reuses the numbers of decided requests.
+    if (snapshot && state.serverId !== snapshot.serverId) {
+      close();
+      location.reload();
+      return;
+    }
+    say($('connection'), '');
+    snapshot = state;
+    render();
+  },
+  onLost: () => say($('connection'), 'The lesson’s server does not respond. Reconnecting …'),
+});

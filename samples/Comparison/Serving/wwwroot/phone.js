@@ -5,8 +5,10 @@ import { showPrediction } from './predict.js';
 import { subscribe } from './stream.js';
 import { $, count, describeTally, group, make, post, replace, say, seconds } from './words.js';
 
+// All tabs of a browser share the identity under this key, so that they count as one phone.
 const KEY = 'phone';
 const questions = new Map();
+let subscription = null;
 
 async function join(event) {
   event.preventDefault();
@@ -15,8 +17,10 @@ async function join(event) {
     say($('state'), error);
     return;
   }
-  sessionStorage.setItem(KEY, body.phone);
-  listen(body.phone);
+
+  // An earlier tap or another tab may have joined meanwhile.
+  if (!localStorage.getItem(KEY)) localStorage.setItem(KEY, body.phone);
+  useStoredIdentity();
 }
 
 function create({ mode, title }, phone) {
@@ -44,8 +48,8 @@ function create({ mode, title }, phone) {
 const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : vote.waits ? 'wait' : 'reject'} after ${seconds(vote.reactionSeconds).replace(' ', '\u00a0')}.` : 'You did not vote.';
 
 /** Describes the outcome of the last request. */
-function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, isFalse } }, own) {
-  const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'} after ${seconds(afterSeconds).replace(' ', '\u00a0')}`;
+function outcomeOf({ title, last: { member, oldLeader, isReturn, isFalse } }, own) {
+  const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'}`;
   return group('article', '',
     make('p', title, 'asks'),
     make('h2', what),
@@ -90,23 +94,29 @@ function show({ lesson, own: answers }, phone) {
   }
 }
 
-/** The server was restarted, and has a new code. */
-function showJoinForm() {
-  sessionStorage.removeItem(KEY);
+function leave() {
+  subscription?.close();
+  subscription = null;
   questions.clear();
   $('questions').replaceChildren();
   replace($('outcomes'), []);
   showPrediction(null);
   announce([]);
+}
+
+/** The server was restarted, and has a new code. The code field is empty, unless the new QR code was just scanned. */
+function showJoinForm() {
   $('join').hidden = false;
-  $('code').focus();
   say($('state'), 'Join again with the code on the projector.');
+  if ($('code').value) $('join').requestSubmit();
+  else $('code').focus();
 }
 
 function listen(phone) {
   keepFocus($('heading'), () => { $('join').hidden = true; });
-  subscribe(`events?phone=${encodeURIComponent(phone)}`, {
+  const close = subscribe(`events?phone=${encodeURIComponent(phone)}`, {
     onState(state) {
+      $('code').value = '';
       keepFocus($('heading'), () => show(state, phone));
       announce(announcementsOf(state));
     },
@@ -114,13 +124,31 @@ function listen(phone) {
       say($('present'), '');
       say($('state'), 'The lesson’s server does not respond. Reconnecting …');
     },
-    onRejected: showJoinForm,
+    onRejected() {
+      // Another tab may already have joined the restarted server.
+      if (localStorage.getItem(KEY) === phone) localStorage.removeItem(KEY);
+      useStoredIdentity();
+    },
   });
+  subscription = { phone, close };
+}
+
+function useStoredIdentity() {
+  const phone = localStorage.getItem(KEY);
+  if (phone === (subscription?.phone ?? null)) return;
+  leave();
+  if (phone) listen(phone);
+  else showJoinForm();
+}
+
+/** The QR code's URL contains the join code. */
+function useScannedCode() {
+  $('code').value = location.hash.slice(1);
+  if ($('code').value && !subscription) $('join').requestSubmit();
 }
 
 $('join').addEventListener('submit', join);
-// The QR code's URL contains the join code.
-$('code').value = location.hash.slice(1);
-const known = sessionStorage.getItem(KEY);
-if (known) listen(known);
-else if ($('code').value) $('join').requestSubmit();
+addEventListener('storage', useStoredIdentity);
+addEventListener('hashchange', useScannedCode);
+useStoredIdentity();
+useScannedCode();

@@ -1,4 +1,4 @@
-// Keeps a phone connected. A sleeping phone can lose its event stream without an error, so it opens a new one whenever it wakes.
+// Keeps a page connected. A sleeping device can lose its event stream without an error, so it opens a new one whenever it wakes.
 const RETRY_MS = 3000;
 
 /** An EventSource fails in the same way after a rejection and after some network errors. Only the status code distinguishes them. */
@@ -12,7 +12,7 @@ async function isRejected(url) {
   }
 }
 
-/** Delivers each state until the server rejects the phone. */
+/** Delivers each state, and returns a function that ends the subscription. Only a phone can be rejected. */
 export function subscribe(url, { onState, onLost, onRejected }) {
   // The oldest stream is first.
   const streams = [];
@@ -36,12 +36,16 @@ export function subscribe(url, { onState, onLost, onRejected }) {
   async function recover(stream) {
     if (!isNewest(stream)) return;
     onLost();
+
+    // The server limits the connections of a phone, so hidden tabs that reconnect would displace the visible one.
+    if (document.hidden) {
+      stream.close();
+      return;
+    }
     if (stream.readyState !== EventSource.CLOSED) return;
 
     // After a network error, the phone must keep its identity, because joining again would give it a second vote.
     if (await isRejected(url) && isNewest(stream)) {
-      document.removeEventListener('visibilitychange', openIfVisible);
-      closeOldest(streams.length);
       onRejected();
       return;
     }
@@ -56,4 +60,8 @@ export function subscribe(url, { onState, onLost, onRejected }) {
 
   document.addEventListener('visibilitychange', openIfVisible);
   open();
+  return () => {
+    document.removeEventListener('visibilitychange', openIfVisible);
+    closeOldest(streams.length);
+  };
 }
