@@ -1,5 +1,4 @@
 using Failover.Audit;
-using Failover.Driver;
 using Failover.IntegrationTests.Promises.Checks;
 using Failover.IntegrationTests.Randomized;
 

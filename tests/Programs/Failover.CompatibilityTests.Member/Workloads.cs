@@ -1,6 +1,4 @@
 #if HAS_GROUPS
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Failover.CompatibilityTests.Member;
 
 /// <summary>The partition set <c>shards</c>, and the election <c>reports</c> with a custom policy.</summary>
