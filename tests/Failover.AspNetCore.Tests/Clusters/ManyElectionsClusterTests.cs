@@ -101,7 +101,7 @@ public sealed class ManyElectionsClusterTests
         var (status, problem) = await cluster.PostAsync("n1", "members/n1/drain", Approval);
 
         Assert.Equal((409, "n1 1", false), (status, Loads(cluster), IsDrained(cluster)));
-        Assert.Contains("failover explain e0 --member n1", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Contains("'failover explain e0'", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [CiFact]

@@ -107,10 +107,12 @@ public sealed class SelectorTests : IAsyncLifetime, IDisposable
 
         var advice = CommandsIn(await RunAsync(Drain, exitCode: 4));
 
-        Assert.Equal(["explain orders --member w1", "pause orders --member w1 --reason TEXT"], advice);
+        Assert.Equal(["explain orders.0", "pause orders --member w1 --reason TEXT"], advice);
         await RunAsync(advice[0]);
         await RunAsync(advice[1]);
-        Assert.Contains("w1 is drained; it still leads orders.0, ", await RunAsync(Drain), StringComparison.Ordinal);
+        var output = await RunAsync(Drain);
+        Assert.Contains("w1 is drained; it still leads orders.0, ", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("released", output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -77,6 +77,21 @@ public sealed class DrainOutcomeTests
         Assert.Equal((OperatorOutcome.Done, "vacant 1"), ((await cluster.DrainAsync("alice")).Outcome, cluster.Loads));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_vacancy_of_a_stopped_replica_is_reported_instead_of_an_unknown_member(bool dryRun)
+    {
+        await using var cluster = await StartAsync(singles: 1, approvals: 1);
+        await cluster.StopAsync("w1");
+        await cluster.WaitForAsync(1, election => election.Request is { Candidate: not null });
+
+        var result = await cluster.DrainAsync("alice", dryRun: dryRun);
+
+        Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
+        Assert.Equal($"w1 is not running, which leaves 1 election without a leader: e0. Review and decide with {Approve}", result.Message);
+    }
+
     [Fact]
     public async Task A_vacancy_that_no_running_member_registers_does_not_count()
     {

@@ -37,7 +37,7 @@ public sealed class MissingStandbyTests
     }
 
     [Fact]
-    public async Task The_commands_for_many_partitions_name_their_set()
+    public async Task The_commands_for_many_partitions_pause_their_set_and_explain_one()
     {
         await using var cluster = await StartAsync(partitions: 12, approvals: 1);
         await cluster.StopAsync("w2", "w3");
@@ -45,7 +45,9 @@ public sealed class MissingStandbyTests
         var result = await cluster.DrainAsync("alice");
 
         AssertNotDrained(cluster, result, "orders.0, ");
-        Assert.Contains("'failover explain orders --member w1'", result.Message, StringComparison.Ordinal);
+        Assert.Contains("'failover pause orders --member w1 --reason TEXT'", result.Message, StringComparison.Ordinal);
+        Assert.Contains("'failover explain orders.0'", result.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("has stopped", result.Message, StringComparison.Ordinal);
     }
 
     [CiFact]
@@ -84,7 +86,26 @@ public sealed class MissingStandbyTests
         await cluster.StopAsync("w2", "w3");
         await cluster.ExecuteAsync(new OperatorCommand.ResignLeader("e0", Note("bob")));
 
-        AssertNotDrained(cluster, await cluster.DrainAsync("alice"), "e0");
+        var result = await cluster.DrainAsync("alice");
+
+        AssertNotDrained(cluster, result, "e0");
+        Assert.Contains("e0 has stopped; restart it with 'failover approve --member w1'", result.Message, StringComparison.Ordinal);
+    }
+
+    [CiFact]
+    public async Task A_deleted_key_whose_work_is_slow_to_stop_needs_none()
+    {
+        await using var cluster = await StartAsync(keys: 1, approvals: 1);
+        cluster.HoldServices(_ => true);
+        var deleting = cluster.DeleteAsync("k0");
+        await cluster.WaitForHeldAsync(1);
+        await cluster.WaitForAsync(1, election => election.Candidates.Count == 0);
+
+        var early = await cluster.DrainAsync("alice");
+        cluster.ReleaseServices();
+        await deleting;
+
+        Assert.Equal((OperatorOutcome.Unknown, OperatorOutcome.Done), (early.Outcome, (await cluster.DrainAsync("alice")).Outcome));
     }
 
     [Fact]

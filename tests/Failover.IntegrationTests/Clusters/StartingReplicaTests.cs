@@ -90,7 +90,7 @@ public sealed class StartingReplicaTests : IDisposable
         var previewWithoutMove = await DrainAsync(cluster, dryRun: true);
 
         Assert.Equal(OperatorOutcome.Conflict, rejected.Outcome);
-        Assert.StartsWith($"a is not drained, because {Problem}. See why with ", rejected.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"a is not drained, because {Problem}. See why ", rejected.Message, StringComparison.Ordinal);
         Assert.All([previewWithMove, previewWithoutMove], preview =>
         {
             Assert.Equal(OperatorOutcome.Done, preview.Outcome);

@@ -52,7 +52,7 @@ internal sealed class ApprovedDrain(
         };
         if (expected.Outcome != OperatorOutcome.Done)
         {
-            return expected;
+            return expected.Outcome == OperatorOutcome.NotFound ? DescribeUnknownMember(expected) : expected;
         }
 
         var decision = await new PlanApprovals(operations, feed, _scope, time)
@@ -69,6 +69,14 @@ internal sealed class ApprovedDrain(
     }
 
     private static bool IsKey(string election) => NameSyntax.GroupOf(election) is not null;
+
+    /// <summary>A stopped replica is no longer a member, but the vacancies that it has left still name it.</summary>
+    private DrainResult DescribeUnknownMember(DrainResult rejection)
+    {
+        var state = feed.State;
+        ElectionState[] vacant = [.. DrainAftermath.FindUnmoved(state, Member).Where(election => election.IsVacant)];
+        return vacant.Length == 0 ? rejection : Fail(OperatorOutcome.Conflict, DrainTexts.Vacancies(state, Member, vacant));
+    }
 
     private DrainResult Describe(DrainResult expected, PlanDecision decision)
     {

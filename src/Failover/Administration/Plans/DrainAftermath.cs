@@ -32,12 +32,14 @@ internal static class DrainAftermath
     ];
 
     /// <summary>Whether an unmoved election of a drained member may still move, or be removed, without a further command.</summary>
-    public static bool IsMoving(ClusterState state, ElectionState election, string member)
-    {
-        // The members leave a deleted key at different times.
-        var hasLeftKey = NameSyntax.GroupOf(election.Name) is not null && !election.Candidates.ContainsKey(member);
-        return hasLeftKey || election.HandOver is not null || (election.Request is null && HasSuccessor(state, election, member));
-    }
+    public static bool IsMoving(ClusterState state, ElectionState election, string member) =>
+        HasLeftKey(election, member)
+        || election.HandOver is not null
+        || (election.Request is null && HasSuccessor(state, election, member));
+
+    /// <summary>Whether the member has left a key, as all members do, at different times, when the key is deleted.</summary>
+    public static bool HasLeftKey(ElectionState election, string member) =>
+        NameSyntax.GroupOf(election.Name) is not null && !election.Candidates.ContainsKey(member);
 
     public static bool HasSuccessor(ClusterState state, ElectionState election, string member) =>
         MovePlanner.FindSuccessors(state, election).Any(successor => successor != member);

@@ -16,12 +16,18 @@ internal static class DrainTexts
     /// <summary>The failure of a drain that has elections without a standby.</summary>
     public static string MissingStandby(ClusterState state, string member, string[] elections)
     {
-        var selection = Select(state, member, elections);
         var problem = state.Members.GetValueOrDefault(member)?.Drained is null
             ? $"{member} is not drained, because {NoSuccessor(elections)}"
             : $"{member} is drained, but {NoSuccessor(elections)}. Run 'failover undrain {member}' to keep the work running";
-        return $"{problem}. See why with 'failover explain {selection}', and repeat the command when a standby is eligible. " +
-            $"If {member} is the only candidate on purpose, run 'failover pause {selection} --reason TEXT' first. " +
+        string[] vacant = [.. elections.Where(name => state.Elections.GetValueOrDefault(name) is { IsVacant: true })];
+        if (vacant.Length > 0)
+        {
+            problem += $". The work of {List(vacant)} has stopped; restart it with 'failover approve --member {member}'";
+        }
+
+        // Only the explanation of a single election lists its candidates.
+        return $"{problem}. See why no standby is eligible with 'failover explain {elections[0]}', and repeat the command when one is. " +
+            $"If {member} is the only candidate on purpose, run 'failover pause {Select(state, member, elections)} --reason TEXT' first. " +
             $"After the maintenance, undrain {member}, resume, and approve any request that opens";
     }
 
@@ -32,7 +38,8 @@ internal static class DrainTexts
         var step = vacant.Any(election => election.Request is { Candidate: not null })
             ? $"Review and decide with 'failover approve --member {member}'"
             : $"See why with 'failover explain {Select(state, member, names)}'";
-        return $"{member} is drained, but that leaves {CountText.Of(names.Length, "election")} without a leader: {List(names)}. {step}";
+        var cause = state.Members.GetValueOrDefault(member)?.Drained is null ? "is not running, which" : "is drained, but that";
+        return $"{member} {cause} leaves {CountText.Of(names.Length, "election")} without a leader: {List(names)}. {step}";
     }
 
     /// <summary>Ends the message of a successful drain. Empty if the member keeps nothing.</summary>

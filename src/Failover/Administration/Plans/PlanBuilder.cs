@@ -112,7 +112,13 @@ internal sealed class PlanBuilder(IFailoverOperations operations, PlanScope scop
         ClusterState state, MovePlan plan, string member, CancellationToken cancellationToken)
     {
         var planned = plan.Moves.Select(move => move.Move.Election);
-        ElectionState[] unplanned = [.. DrainAftermath.FindUnmoved(state, member).ExceptBy(planned, election => election.Name)];
+
+        // A deleted key never gains a standby, and its work may take long to stop.
+        ElectionState[] unplanned =
+        [
+            .. DrainAftermath.FindUnmoved(state, member).ExceptBy(planned, election => election.Name)
+                .Where(election => !DrainAftermath.HasLeftKey(election, member)),
+        ];
 
         // The plan omits the elections whose policy allows a successor, but only the coordinator knows whether one is reachable.
         HashSet<string> allowed =
