@@ -22,4 +22,13 @@ internal static class DefaultDirectory
         var folder = string.Concat(application.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
         return Path.Combine(root, "Failover", folder.Length == 0 ? "application" : folder, clusterId, member);
     }
+
+    /// <summary>Returns the name of the setting that replaces the default directory.</summary>
+    public static string SettingOf(FailoverOptions options) => options.IsHostedByCli ? "--data" : nameof(options.DataDirectory);
+
+    /// <summary>Describes how a cluster continues the terms in the directory of a run without settings.</summary>
+    public static string DescribeTakeover(FailoverOptions options, string path) =>
+        $"'{path}' holds the terms of an earlier run without settings. To continue them in a cluster, name that path in " +
+        $"{SettingOf(options)} on one machine, and give each other voter an empty directory. If several machines ran alone, choose the " +
+        "one with the highest term.";
 }

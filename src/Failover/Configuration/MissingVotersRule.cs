@@ -37,8 +37,20 @@ internal static class MissingVotersRule
                 nameof(options.Join),
                 null,
                 $"without it or {members}, every replica would form a cluster of one and lead at the same time. " +
-                $"{fix}.{search} {DescribeRunningAlone(options, problems)}");
+                $"{fix}.{search}{DescribeEarlierRun(options, environment)} {DescribeRunningAlone(options, problems)}");
         }
+    }
+
+    /// <summary>Terms restart at 1 if the replicas join new voters, and no later error would mention that.</summary>
+    private static string DescribeEarlierRun(FailoverOptions options, IHostEnvironment environment)
+    {
+        if (options.DataDirectory is not null || options.ClusterId is not { } cluster)
+        {
+            return "";
+        }
+
+        var path = DefaultDirectory.Find(DefaultDirectory.ApplicationOf(environment), cluster, ClusterSettings.StandaloneMember);
+        return Directory.Exists(path) ? $" {DefaultDirectory.DescribeTakeover(options, path)}" : "";
     }
 
     /// <summary>The suggested name keeps the default directory, and so the terms, of an earlier run without settings.</summary>

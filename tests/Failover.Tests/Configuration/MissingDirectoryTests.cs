@@ -85,6 +85,16 @@ public sealed class MissingDirectoryTests : IDisposable
         Assert.Equal(!isNamed, error.Contains(DefaultOf("n1"), StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void The_error_about_missing_voters_names_the_directory_of_a_run_without_settings()
+    {
+        Assert.DoesNotContain("holds the terms", Assert.Single(Errors()), StringComparison.Ordinal);
+
+        Store(DefaultOf("local"), "local");
+
+        Assert.Contains($"'{DefaultOf("local")}' holds the terms", Assert.Single(Errors()), StringComparison.Ordinal);
+    }
+
     /// <summary>The directory of the right name may hold data, which a new directory would leave behind.</summary>
     [Theory]
     [InlineData("")]

@@ -25,13 +25,10 @@ internal static class DataDirectoryRule
             return;
         }
 
-        var setting = options.IsHostedByCli ? "--data" : nameof(options.DataDirectory);
-        var fix = $"Set {setting} to such a directory.";
+        var fix = $"Set {DefaultDirectory.SettingOf(options)} to such a directory.";
         if (DefaultDirectory.Find(application, options.ClusterId, Standalone) is { } alone && CanTakeOver(alone, self))
         {
-            fix = $"'{alone}' holds the terms of an earlier run without settings. To continue them, name that path in {setting} on one " +
-                "machine, and give each other voter an empty directory. If several machines ran alone, choose the one with the " +
-                "highest term.";
+            fix = DefaultDirectory.DescribeTakeover(options, alone);
         }
         else if (own is not null)
         {
