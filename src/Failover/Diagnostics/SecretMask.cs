@@ -36,7 +36,7 @@ internal static partial class SecretMask
     private const string BearerToken =
         """
         (?![ ]) (?<=(?<![a-z])bearer(?:[ ]|:|[ ]token:)[ ]*["'<]?)
-        (?!(?:tokens?|authentication|scheme)[.:]?(?![^\s"',;)])|(?:realm|error)=)
+        (?!(?:tokens?|authentication|authorization|scheme)[.:]?(?![^\s"',;)])|(?:realm|error)=)
         [^\s"',;\\<>()\[\]{}]+ (?<![.:])
         """;
 

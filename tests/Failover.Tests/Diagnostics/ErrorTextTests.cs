@@ -63,6 +63,7 @@ public sealed class ErrorTextTests
 
     [Theory]
     [InlineData("The bearer token has expired, so Bearer authentication failed. Send a Bearer token.")]
+    [InlineData("Bearer authorization failed")]
     [InlineData("WWW-Authenticate: Bearer realm=\"shop\"")]
     [InlineData("JwtBearer handler failed")]
     [InlineData("""{"token_type":"Bearer","token":null,"passwordPolicy":"long"}""")]
