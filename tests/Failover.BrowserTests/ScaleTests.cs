@@ -96,7 +96,7 @@ public sealed class ScaleTests(Chromium chromium)
     }
 
     [LongFact]
-    public async Task An_abandoned_election_is_removed_after_a_warning()
+    public async Task An_election_can_be_removed_once_it_is_abandoned()
     {
         chromium.Require();
         await using var fleet = new Fleet(applications: 3, elections: 1, billing: 1);
@@ -113,7 +113,7 @@ public sealed class ScaleTests(Chromium chromium)
         await fleet.Members.StopAsync("app-03");
         await fleet.WaitUntilAsync(status => status.Members.All(member => !member.IsJoined || member.Session is null));
         await page.OpenDialogAsync("remove");
-        await Expect(page.Dialog.Locator(".caution")).ToContainTextAsync("format 3");
+        await Expect(page.Dialog.Locator(".caution")).ToHaveTextAsync("Would be done: billing-01 is removed.");
         await page.ReasonAsync("renamed");
         await page.SubmitAsync("Remove", "billing-01 is removed");
 
