@@ -73,6 +73,24 @@ reset_systemd_platform() {
   power_on_control
 }
 
+# upgrade_services TIME_LIMIT runs the manual's loop.
+upgrade_services() { (cd "$STATE/work" && timeout "$1" bash -c "$(block deploy/systemd.md 'Rolling upgrade')"); }
+
+main_process() { on "$1" systemctl show --value --property MainPID shop; }
+
+# While the last machine's voter is down, the loop must wait before its first stop, so the time limit ends it.
+check_upgrade_waits() {
+  local before result=0
+  before=$(main_process shop1; main_process shop2)
+  on shop3 systemctl stop shop
+  upgrade_services 15 || result=$?
+  [ "$(main_process shop1; main_process shop2)" = "$before" ] || fail "The upgrade stopped a voter while n3 was down."
+  [ "$result" -eq 124 ] || fail "The upgrade exited with code $result instead of waiting for n3."
+  diff --recursive --brief "$PROGRAMS/web" "$STATE/shop1/root/opt/shop.next" || fail "The upgrade did not get as far as its first stop."
+  on shop3 systemctl start shop
+  settle_services
+}
+
 test_systemd() {
   local machine since term
   reset_systemd_platform
@@ -83,9 +101,11 @@ test_systemd() {
   done
   settle_services
 
-  since=$(now)
   cp -r "$PROGRAMS/web" "$STATE/work/publish"
-  (cd "$STATE/work" && bash -c "$(block deploy/systemd.md 'Rolling upgrade')")
+  check_upgrade_waits
+
+  since=$(now)
+  upgrade_services 10m
   for machine in shop{1..3}; do cmp "$PROGRAMS/web/Failover.dll" "$STATE/$machine/root/opt/shop/Failover.dll"; done
   check_services "$since"
 
@@ -93,7 +113,7 @@ test_systemd() {
   machine=$(service_state leader | sed s/n/shop/)
   term=$(service_state term)
   since=$(now)
-  kill_leader "$machine" "$(on "$machine" systemctl show --value --property MainPID shop)" "$term"
+  kill_leader "$machine" "$(main_process "$machine")" "$term"
   await 60 has_service_leader_after "$term"
   check_services "$since"
 
