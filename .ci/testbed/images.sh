@@ -42,7 +42,7 @@ create_base_layer() (
   printf '%s\n' root:x:0: app:x:1654: >etc/group
   echo 'hosts: files dns' >etc/nsswitch.conf
   cp -a "$dotnet"/{dotnet,host,shared} usr/share/dotnet
-  cp -L /usr/bin/{sh,cat,chown,cp,env,getent,id,ls,mkdir,sleep} usr/bin
+  cp -L /usr/bin/{sh,bash,cat,chown,cp,env,getent,id,ls,mkdir,sleep,timeout} usr/bin
   mapfile -t libraries < <(ldconfig -p | awk '$1 ~ /^lib(ssl|icuuc|icui18n)\.so\.[0-9]+$/ { print $NF }')
   { printf '%s\n' "${libraries[@]}"; ldd usr/bin/* "$dotnet"/shared/*/*/libcoreclr.so "${libraries[@]}" | grep -oP '\s\K/\S+'; } | sort -u |
     while read -r library; do install -D "$library" ".$library"; done

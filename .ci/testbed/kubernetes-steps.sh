@@ -45,16 +45,25 @@ settle() {
 
 lead() { [ "$(leader)" = "$1" ] || cli hand-over jobs --target "$1" --yes >/dev/null; }
 
-# deploy KIND [IMAGE] follows the manual's first start, with "embedded" or "dedicated" voters.
-deploy() {
-  use_new_namespace
-  echo "$*" >"$STATE/deployed"
-  sed -i "s|image: shop:v1|image: ${2:-shop:v1}|" "$STATE"/work/deploy/kubernetes/*.yaml
+# uncomment PREFIX enables the manifests' variables whose names begin with the prefix.
+uncomment() { sed -i "s/#\(- { name: $1\)/\1/" "$STATE"/work/deploy/kubernetes/*.yaml; }
+
+# start_members KIND follows the manual's first start, with "embedded" or "dedicated" voters.
+start_members() {
   case $1 in
     embedded) follow control "$(guide Kubernetes)" ;;
     dedicated) follow control "$(guide 'Dedicated voters')" 'kubectl rollout status deployment/shop-workers --timeout=5m' ;;
   esac
   settle
+}
+
+# deploy KIND [IMAGE] starts a new cluster with TrustNetwork.
+deploy() {
+  use_new_namespace
+  echo "$*" >"$STATE/deployed"
+  sed -i "s|image: shop:v1|image: ${2:-shop:v1}|" "$STATE"/work/deploy/kubernetes/*.yaml
+  uncomment Failover__TrustNetwork
+  start_members "$1"
 }
 
 ensure_deployed() { [ "$(cat "$STATE/deployed" 2>/dev/null)" = "$1" ] || deploy "$1"; }
@@ -221,15 +230,51 @@ test_upgrade() {
   deploy embedded shop:released
   since=$(now)
   cp "$REPOSITORY/deploy/kubernetes/shop.yaml" "$STATE/work/deploy/kubernetes"
+  uncomment Failover__TrustNetwork
   follow control "$(guide Upgrades)"
   settle
   [ "$(kube get pod --output 'jsonpath={.items[*].spec.containers[0].image}')" = 'shop:v1 shop:v1 shop:v1' ] || fail "A pod was not upgraded."
   check_leaders "$since" 1 $MAX_GAP
 }
 
+# assert_port_check EXIT_CODE TEXT runs the manual's check, which must print the text for each of the three voters and two workers.
+assert_port_check() {
+  local output result=0
+  output=$(follow control "$(guide 'Check the cluster port')" 2>&1) || result=$?
+  echo "$output"
+  [ "$result" -eq "$1" ] || fail "The port check exited with code $result instead of $1."
+  [ "$(grep -cF "$2" <<<"$output")" -eq 5 ] || fail "The port check did not report '$2' for every member."
+}
+
+# firewall ARGUMENT... runs iptables on every node.
+firewall() {
+  local node
+  for node in $(kube get node --output 'jsonpath={.items[*].metadata.name}'); do on "$node" iptables --wait "$@"; done
+}
+
+# This cluster's network plugin ignores NetworkPolicies, so a firewall stands in for one that enforces them.
+check_port_check() {
+  assert_port_check 1 'port 7101 is open'
+
+  firewall --new-chain members-only
+  firewall --append members-only --source "$(pod_addresses | paste -sd,)" --jump RETURN
+  firewall --append members-only --protocol tcp --dport 7101 --jump DROP
+  firewall --insert FORWARD --source 10.78.0.0/16 --jump members-only
+  assert_port_check 0 'port 7101 is closed'
+
+  # A pod that reaches no port at all proves nothing.
+  firewall --append members-only --protocol tcp --dport 8080 --jump REJECT
+  assert_port_check 1 'port 8080 does not connect'
+
+  firewall --delete FORWARD --source 10.78.0.0/16 --jump members-only
+  firewall --flush members-only
+  firewall --delete-chain members-only
+}
+
 test_dedicated() {
   local since term
   ensure_deployed dedicated
+  check_port_check
   since=$(now)
   kill_leading_container
   term=$(election term)
@@ -264,4 +309,44 @@ test_approval() {
 
   # The next step must not inherit the policy.
   echo used >"$STATE/deployed"
+}
+
+# assert_secret NAME FILE... checks that the Secret has exactly these files, and that none of them contains the CA's key.
+assert_secret() {
+  local secret files
+  secret=$(kube get secret "$1" --output json)
+  files=$(jq --raw-output '.data | keys | join(" ")' <<<"$secret")
+  [ "$files" = "${*:2}" ] || fail "The Secret $1 has the files $files."
+  jq --exit-status --rawfile key "$STATE/work/certs/ca.key" 'all(.data[]; @base64d | contains($key) | not)' <<<"$secret" >/dev/null ||
+    fail "The Secret $1 contains ca.key."
+}
+
+has_renewed() { [[ $(kube logs "$1") == *'New connections use the certificate'* ]]; }
+
+test_tls() {
+  local since pod term
+  use_new_namespace
+  echo tls >"$STATE/deployed"
+  since=$(now)
+  follow control "$(guide TLS)"
+  uncomment Failover__Tls
+
+  # These voters never lead, so a leader proves that a worker has joined.
+  start_members dedicated
+  term=$(election term)
+
+  follow control "$(guide TLS)"
+  assert_secret shop-tls ca.crt shop-{0..2}.{crt,key}
+  assert_secret shop-workers-tls ca.crt joined.{crt,key}
+  for pod in $(kube get pod --output name); do await 300 has_renewed "$pod"; done
+  [ "$(election term)" = "$term" ] || fail "The renewal ended the worker's leadership."
+
+  # Open connections keep the old certificates. New voters and a restarted worker need new connections.
+  ensure_nodes 5
+  follow control "$(guide TLS | sed 's/shop-2/& shop-3 shop-4/')" "$(guide 'Manage the voters')" "$(guide 'Add or remove voters' 1)"
+  await 60 has_voters 5
+  pod=$(leader)
+  kill_leading_container
+  await 180 is_ready "$pod"
+  check_leaders "$since" 1 $MAX_GAP
 }

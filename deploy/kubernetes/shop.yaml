@@ -1,4 +1,5 @@
-# Three voters, each with its own volume and node. See docs/deploy/kubernetes.md. Replace the image, then run:
+# Three voters, each with its own volume and node. See docs/deploy/kubernetes.md.
+# Replace the image, choose TLS or TrustNetwork below, then run:
 #   kubectl create secret generic shop-operators --from-literal=admin="$(openssl rand -hex 16)"
 #   kubectl apply -f deploy/kubernetes/shop.yaml
 apiVersion: v1
@@ -84,7 +85,14 @@ spec:
             - { name: Failover__AdvertisedAddress, value: "http://$(Failover__Member).shop-members.$(POD_NAMESPACE).svc:8080" }
             - { name: Failover__DataDirectory, value: /data }
             - { name: AuditTrail__File, value: /data/audit.jsonl } # The application passes this to AddAuditFile.
-            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
+            # The member starts only after you have chosen how to protect port 7101. For mutual TLS, create the Secret shop-tls
+            # (docs/deploy/kubernetes.md#tls), and uncomment the next three lines.
+            #- { name: Failover__Tls__Certificate, value: "/tls/$(Failover__Member).crt" }
+            #- { name: Failover__Tls__Key, value: "/tls/$(Failover__Member).key" }
+            #- { name: Failover__Tls__Authority, value: /tls/ca.crt }
+            # Or uncomment the next line, but only if your cluster enforces the NetworkPolicy below. Otherwise any pod can join the
+            # cluster and stop its leaders. Run check-port.sh after the start.
+            #- { name: Failover__TrustNetwork, value: "true" }
             - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
               valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
           startupProbe:
@@ -113,9 +121,12 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }
+            - { name: tls, mountPath: /tls, readOnly: true } # With subPath, the pod would not receive renewed certificates.
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret: { secretName: shop-tls, optional: true } # Not needed with TrustNetwork.
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,6 @@
 # Three voters that run "failover serve" and never lead. Apply this instead of shop.yaml, and run the application with workers.yaml.
-# See docs/deploy/kubernetes.md. Build the image from deploy/docker/failover.Dockerfile and set it below, then run:
+# See docs/deploy/kubernetes.md. Build the image from deploy/docker/failover.Dockerfile.
+# Set that image, choose TLS or TrustNetwork below, then run:
 #   kubectl create secret generic shop-operators \
 #     --from-literal=admin="$(openssl rand -hex 16)" --from-literal=prometheus="$(openssl rand -hex 16)"
 #   kubectl apply -f deploy/kubernetes/voters.yaml
@@ -73,7 +74,14 @@ spec:
             - { name: AuditTrail__File, value: /data/audit.jsonl }
             # A new pod is ready only when every voter's DNS cache has its address. restart.sh and the PodDisruptionBudget rely on that.
             - { name: Health__WaitForVoterLinks, value: "true" }
-            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
+            # The member starts only after you have chosen how to protect port 7101. For mutual TLS, create the Secret shop-tls
+            # (docs/deploy/kubernetes.md#tls), and uncomment the next three lines.
+            #- { name: Failover__Tls__Certificate, value: "/tls/$(Failover__Member).crt" }
+            #- { name: Failover__Tls__Key, value: "/tls/$(Failover__Member).key" }
+            #- { name: Failover__Tls__Authority, value: /tls/ca.crt }
+            # Or uncomment the next line, but only if your cluster enforces the NetworkPolicy below. Otherwise any pod can join the
+            # cluster and stop its leaders. Run check-port.sh after the start.
+            #- { name: Failover__TrustNetwork, value: "true" }
             - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
               valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
             - name: Viewers__prometheus # The bearer token for /metrics.
@@ -102,9 +110,12 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }
+            - { name: tls, mountPath: /tls, readOnly: true } # With subPath, the pod would not receive renewed certificates.
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret: { secretName: shop-tls, optional: true } # Not needed with TrustNetwork.
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,5 @@
 # Any number of non-voting members, which join the voters of shop.yaml or voters.yaml. They can lead, and need no volume.
-# Replace the image, then run:
+# Replace the image, make the same choice of TLS or TrustNetwork as for the voters, then run:
 #   kubectl apply -f deploy/kubernetes/workers.yaml
 apiVersion: v1
 kind: Service
@@ -53,7 +53,14 @@ spec:
             # Clients are redirected here while this pod leads. With IPv6, use "http://[$(POD_IP)]:8080".
             - { name: Failover__AdvertisedAddress, value: "http://$(POD_IP):8080" }
             - { name: Failover__DataDirectory, value: "" } # Overrides the image's /data, because a worker stores nothing.
-            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicies allow only members on port 7101.
+            # The member starts only after you have chosen how to protect port 7101. For mutual TLS, create the Secret shop-workers-tls
+            # (docs/deploy/kubernetes.md#tls), and uncomment the next three lines.
+            #- { name: Failover__Tls__Certificate, value: /tls/joined.crt }
+            #- { name: Failover__Tls__Key, value: /tls/joined.key }
+            #- { name: Failover__Tls__Authority, value: /tls/ca.crt }
+            # Or uncomment the next line, but only if your cluster enforces the NetworkPolicy below. Otherwise any pod can join the
+            # cluster and stop its leaders. Run check-port.sh after the start.
+            #- { name: Failover__TrustNetwork, value: "true" }
             - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
               valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
           startupProbe:
@@ -81,9 +88,12 @@ spec:
             readOnlyRootFilesystem: true
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
+            - { name: tls, mountPath: /tls, readOnly: true } # With subPath, the pod would not receive renewed certificates.
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret: { secretName: shop-workers-tls, optional: true } # Not needed with TrustNetwork.
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

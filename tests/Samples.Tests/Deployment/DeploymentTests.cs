@@ -23,7 +23,7 @@ public sealed class DeploymentTests
     [InlineData("voters.yaml")]
     public void Kubernetes_objects_are_valid_and_fit_each_other(string file)
     {
-        var objects = KubernetesYaml.LoadAllFromString(Deployments.Text($"deploy/kubernetes/{file}"), strict: true);
+        var objects = Deployments.ObjectsOf(file, uncomment: Deployments.TrustNetwork);
         var set = Assert.Single(objects.OfType<V1StatefulSet>());
         var labels = set.Spec.Template.Metadata.Labels;
         var container = Assert.Single(set.Spec.Template.Spec.Containers);
@@ -32,7 +32,10 @@ public sealed class DeploymentTests
         Assert.All(objects.OfType<V1Service>(), service => Assert.Equal(labels, service.Spec.Selector));
         Assert.Equal(labels, Assert.Single(objects.OfType<V1PodDisruptionBudget>()).Spec.Selector.MatchLabels);
         Assert.Equal(labels, Assert.Single(objects.OfType<V1NetworkPolicy>()).Spec.PodSelector.MatchLabels);
-        Assert.Equal(set.Spec.VolumeClaimTemplates.Select(claim => claim.Metadata.Name).Append("tmp"), container.VolumeMounts.Select(mount => mount.Name));
+        Assert.Equal(
+            set.Spec.VolumeClaimTemplates.Select(claim => claim.Metadata.Name)
+                .Concat(set.Spec.Template.Spec.Volumes.Select(volume => volume.Name)),
+            container.VolumeMounts.Select(mount => mount.Name));
 
         Deployments.AssertCluster([.. Enumerable.Range(0, set.Spec.Replicas!.Value).Select(pod => Deployments.OptionsOf(
             Deployments.EnvironmentOf(container, $"{set.Metadata.Name}-{pod}")))]);
@@ -55,8 +58,8 @@ public sealed class DeploymentTests
     [InlineData("voters.yaml")]
     public void Pods_without_a_disk_join_those_of_the_stateful_set(string file)
     {
-        var voters = KubernetesYaml.LoadAllFromString(Deployments.Text($"deploy/kubernetes/{file}"), strict: true);
-        var objects = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/workers.yaml"), strict: true);
+        var voters = Deployments.ObjectsOf(file, uncomment: Deployments.TrustNetwork);
+        var objects = Deployments.ObjectsOf("workers.yaml", uncomment: Deployments.TrustNetwork);
         var workers = Assert.Single(objects.OfType<V1Deployment>());
         var container = Assert.Single(workers.Spec.Template.Spec.Containers);
         var options = Deployments.OptionsOf(Deployments.EnvironmentOf(container, "shop-workers-1"));
@@ -101,7 +104,7 @@ public sealed class DeploymentTests
     [Fact]
     public void The_repair_pod_mounts_a_voters_volume_as_the_same_user()
     {
-        var set = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/shop.yaml"), strict: true).OfType<V1StatefulSet>().Single();
+        var set = Deployments.ObjectsOf("shop.yaml").OfType<V1StatefulSet>().Single();
         var pod = KubernetesYaml.Deserialize<V1Pod>(Deployments.Text("deploy/kubernetes/repair.yaml"), strict: true).Spec;
         var voter = set.Spec.Template.Spec;
 
@@ -152,7 +155,7 @@ public sealed class DeploymentTests
     [InlineData("failover.service", "/opt/failover/failover")]
     public async Task Systemd_accepts_the_unit_and_its_settings_make_a_member(string name, string program)
     {
-        var settings = Deployments.EnvironmentOfUnit(name, uncomment: "Failover__TrustNetwork");
+        var settings = Deployments.EnvironmentOfUnit(name, uncomment: Deployments.TrustNetwork);
         Deployments.AssertCluster([.. Names.Select(member =>
             Deployments.OptionsOf(new Dictionary<string, string>(settings) { ["Failover__Member"] = member }))]);
 

@@ -14,6 +14,8 @@ internal static class Deployments
     /// <summary>The operator's token. Every other key of a Secret has its own value.</summary>
     public const string Token = "00112233445566778899aabbccddeeff";
 
+    public const string TrustNetwork = "Failover__TrustNetwork";
+
     public static string Text(string path) => File.ReadAllText(Path.Combine(AppContext.BaseDirectory, path));
 
     /// <summary>The options that a member has with these environment variables.</summary>
@@ -52,9 +54,9 @@ internal static class Deployments
         return resolved;
     }
 
-    /// <summary>The environment of one pod of the StatefulSet in <c>shop.yaml</c>.</summary>
+    /// <summary>The environment of one pod of the StatefulSet in <c>shop.yaml</c>, with <c>TrustNetwork</c>.</summary>
     public static Dictionary<string, string> EnvironmentOfVoter(int pod) =>
-        EnvironmentOf(PodOf("shop.yaml").Containers.Single(), $"shop-{pod}");
+        EnvironmentOf(PodOf("shop.yaml", uncomment: TrustNetwork).Containers.Single(), $"shop-{pod}");
 
     /// <summary>The variables of a systemd unit and <c>member.env</c>, in which an operator may have uncommented one line.</summary>
     public static Dictionary<string, string> EnvironmentOfUnit(string unit, string? uncomment = null)
@@ -69,10 +71,22 @@ internal static class Deployments
         return own.Concat(file).Select(line => line.Split('=', 2)).ToDictionary(parts => parts[0], parts => parts[1]);
     }
 
-    /// <summary>The pod template of a manifest's StatefulSet or Deployment.</summary>
-    public static V1PodSpec PodOf(string manifest)
+    /// <summary>The objects of a manifest, in which an operator may have uncommented the variables whose names have a prefix.</summary>
+    public static List<object> ObjectsOf(string manifest, string? uncomment = null)
     {
-        var objects = KubernetesYaml.LoadAllFromString(Text($"deploy/kubernetes/{manifest}"), strict: true);
+        var text = Text($"deploy/kubernetes/{manifest}");
+        if (uncomment is not null)
+        {
+            text = text.Replace($"#- {{ name: {uncomment}", $"- {{ name: {uncomment}", StringComparison.Ordinal);
+        }
+
+        return KubernetesYaml.LoadAllFromString(text, strict: true);
+    }
+
+    /// <summary>The pod template of a manifest's StatefulSet or Deployment.</summary>
+    public static V1PodSpec PodOf(string manifest, string? uncomment = null)
+    {
+        var objects = ObjectsOf(manifest, uncomment);
         return objects.OfType<V1StatefulSet>().SingleOrDefault()?.Spec.Template.Spec
             ?? objects.OfType<V1Deployment>().Single().Spec.Template.Spec;
     }

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using k8s;
 using k8s.Models;
 using Microsoft.Extensions.Options;
 
@@ -23,15 +22,7 @@ public sealed partial class TrustNetworkTests
             .Select(file => Path.GetRelativePath(Repository.Root, file).Replace('\\', '/'))
             .Order(StringComparer.Ordinal);
 
-        Assert.Equal(
-            [
-                "deploy/docker/compose.yaml",
-                "deploy/kubernetes/shop.yaml",
-                "deploy/kubernetes/voters.yaml",
-                "deploy/kubernetes/workers.yaml",
-                "deploy/windows/Install-Shop.ps1",
-            ],
-            files);
+        Assert.Equal(["deploy/docker/compose.yaml", "deploy/windows/Install-Shop.ps1"], files);
     }
 
     [Fact]
@@ -55,8 +46,7 @@ public sealed partial class TrustNetworkTests
     [InlineData("workers.yaml")]
     public void A_network_policy_admits_only_members_to_ports_other_than_HTTP(string file)
     {
-        var objects = KubernetesYaml.LoadAllFromString(Deployments.Text($"deploy/kubernetes/{file}"), strict: true);
-        var policy = Assert.Single(objects.OfType<V1NetworkPolicy>()).Spec;
+        var policy = Assert.Single(Deployments.ObjectsOf(file).OfType<V1NetworkPolicy>()).Spec;
 
         Assert.Contains("Ingress", policy.PolicyTypes);
         var rule = Assert.Single(policy.Ingress, rule => rule.Ports is not [{ Port.Value: "8080", EndPort: null }]);
@@ -83,6 +73,20 @@ public sealed partial class TrustNetworkTests
     public void A_systemd_member_does_not_start_until_the_operator_chooses_a_protection(string unit)
     {
         var error = Assert.Throws<OptionsValidationException>(() => Deployments.OptionsOf(Deployments.EnvironmentOfUnit(unit)));
+
+        Assert.Contains("TrustNetwork", Assert.Single(error.Failures), StringComparison.Ordinal);
+    }
+
+    /// <summary>A NetworkPolicy does not count as a restriction, because many clusters accept one without enforcing it.</summary>
+    [Theory]
+    [InlineData("shop.yaml", "shop-0")]
+    [InlineData("voters.yaml", "shop-0")]
+    [InlineData("workers.yaml", "shop-workers-1")]
+    public void A_pod_does_not_start_until_the_operator_chooses_a_protection(string file, string pod)
+    {
+        var environment = Deployments.EnvironmentOf(Deployments.PodOf(file).Containers.Single(), pod);
+
+        var error = Assert.Throws<OptionsValidationException>(() => Deployments.OptionsOf(environment));
 
         Assert.Contains("TrustNetwork", Assert.Single(error.Failures), StringComparison.Ordinal);
     }
