@@ -56,7 +56,7 @@ internal sealed class RunCommand : HostCommand
                 "run dispatcher --join localhost:7101 --advertise http://localhost:9000 -- python3 server.py",
                 "Joins the cluster of 'failover serve' as a non-voting member."),
             new Example(
-                "run dispatcher --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data data " +
+                "run dispatcher --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data /var/lib/failover " +
                 "--Failover:TrustNetwork=true -- ./server",
                 "Runs one of three voters on a private network. On other networks, configure Failover:Tls instead."))
     {

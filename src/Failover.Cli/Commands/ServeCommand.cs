@@ -13,7 +13,8 @@ internal sealed class ServeCommand : HostCommand
             ServerAddress.DefaultUrl,
             new Example("serve --anonymous", "Runs a single voter for a local trial."),
             new Example(
-                "serve --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data data --Failover:TrustNetwork=true",
+                "serve --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data /var/lib/failover " +
+                "--Failover:TrustNetwork=true",
                 "Runs one of three voters on a private network. On other networks, configure Failover:Tls instead."))
     {
     }
