@@ -108,16 +108,11 @@ internal static class JoinRules
             }
         }
 
-        if (exposed.Count > 0 && !options.TrustNetwork && !(options.Tls is { IsConfigured: true, Mode: TlsMode.Required }))
+        if (exposed.Count > 0)
         {
-            problems.Add(
-                nameof(options.TrustNetwork),
-                false,
-                $"{string.Join(", ", exposed)} is reached over a network, and members without certificates " +
-                "neither encrypt nor authenticate. " +
-                $"Configure certificates ({problems.Key("Tls")}; " +
-                $"'failover certs --joined --cluster-id {options.ClusterId}' creates one for non-voting members), " +
-                "use loopback addresses, or set this to true if only members can reach these ports.");
+            // The certificate that non-voting members share does not allow a member to become a voter.
+            var subjects = options is { DataDirectory: not null, Member: { Length: > 0 } self } ? self : "--joined";
+            OpenNetworkRule.Check(options, $"{string.Join(", ", exposed)} is reached over a network", subjects, problems);
         }
     }
 }

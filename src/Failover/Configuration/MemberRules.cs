@@ -58,17 +58,25 @@ internal static class MemberRules
         }
 
         CheckListenAddress(options.ListenAddress, exposed, problems);
-        var protects = options.Tls is { IsConfigured: true, Mode: TlsMode.Required };
-        if (exposed.Count > 0 && !options.TrustNetwork && !protects)
+        if (exposed.Count > 0)
         {
             var list = string.Join(", ", exposed.Select(member => $"{problems.Key(member.Key)} ('{member.Address}')"));
-            problems.Add(
-                "TrustNetwork",
-                false,
-                $"other machines can reach {list}, and members without certificates neither encrypt nor authenticate. " +
-                $"Configure certificates ({problems.Key("Tls")}; 'failover certs --cluster-id {options.ClusterId}' creates them), " +
-                "use loopback addresses, or set this to true if only members can reach these ports.");
+            OpenNetworkRule.Check(options, $"other machines can reach {list}", ListCertificateSubjects(options, members), problems);
         }
+    }
+
+    /// <summary>Lists each voter with its host, by which non-voting members identify it, and this member if it is not listed.</summary>
+    private static string ListCertificateSubjects(FailoverOptions options, List<MemberEntry> members)
+    {
+        var subjects = MemberAddress.ParseValid(members.Select(member => KeyValuePair.Create(member.Name, member.Address)))
+            .Select(member => $"{member.Key}={EndPointText.HostOf(member.Value)}")
+            .ToList();
+        if (subjects.Count == 0 || JoinRules.JoinsMembers(options))
+        {
+            subjects.Add(string.IsNullOrEmpty(options.Member) ? ClusterSettings.StandaloneMember : options.Member);
+        }
+
+        return string.Join(' ', subjects);
     }
 
     private static void CheckEntry(
