@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Failover.Configuration;
 using Microsoft.Extensions.Configuration;
 
 namespace Failover.Cli.Serving;
@@ -17,7 +18,8 @@ internal static partial class MisplacedVoters
     public static void Check(IConfigurationRoot configuration, ServeOptions options)
     {
         // The program of 'failover run' may share the file, and have its own settings with these names.
-        if (options.IsJoinPresent || options.Members.Count > 0 || Settings.Any(name => HasValue(configuration, $"{Section}:{name}")))
+        var isConfigured = Settings.Any(name => ConfigurationReader.HasValue(configuration.GetSection($"{Section}:{name}")));
+        if (options.IsJoinPresent || options.Members.Count > 0 || isConfigured)
         {
             return;
         }
@@ -36,9 +38,6 @@ internal static partial class MisplacedVoters
             }
         }
     }
-
-    private static bool HasValue(IConfiguration configuration, string key) =>
-        configuration.GetSection(key).AsEnumerable().Any(setting => !string.IsNullOrWhiteSpace(setting.Value));
 
     /// <summary>Returns the setting that a key was probably meant to be, or null.</summary>
     private static string? FindSetting(string key, string? value, bool isFileSpecified)

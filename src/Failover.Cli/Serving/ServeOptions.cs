@@ -84,14 +84,15 @@ internal sealed record ServeOptions
 
     private static void MakeWitness(FailoverOptions options)
     {
-        if (options is { Join.Count: > 0, DataDirectory: null or "" })
+        // A value that could not be read has its own error, which these would hide.
+        if (options is { Join.Count: > 0, DataDirectory: null or "" } && !options.RejectedSettings.Contains(nameof(options.DataDirectory)))
         {
             throw CliException.Usage(
                 "A joining member needs a data directory to become a voter.",
                 "Add --data, and give it a stable name and address with --member and --listen.");
         }
 
-        if (options is { Member: null, Members.Count: 0, Join.Count: 0, IsJoinEmpty: false })
+        if (options is { Member: null, Members.Count: 0, Join.Count: 0, IsJoinEmpty: false, AreVotersRejected: false })
         {
             if (options.ListenAddress is { } listen && MemberAddress.TryParseListen(listen, out var address, out _) && !address.IsLoopback)
             {

@@ -38,27 +38,16 @@ internal static class ConfigurationAdvice
         }
     }
 
-    /// <summary>An election may exist only in the configuration, but it may also be a typo, or belong to another program.</summary>
+    /// <summary><c>Candidate</c> confirms an election that exists only in the configuration, but its name may still be a typo.</summary>
     private static IEnumerable<string> OnElections(FailoverOptions options, FailoverRegistrations registrations)
     {
-        var (section, added) = (registrations.SectionPath, registrations.ElectionNames);
-        var known = added.Concat(registrations.Uses.Select(use => use.Election)).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        string[] unknown = [.. options.Elections.Keys.Where(name => !known.Contains(name))];
-        foreach (var name in unknown.Take(MaxTypoChecks))
+        foreach (var name in registrations.FindUnmentioned(options).Take(MaxTypoChecks))
         {
-            if (Typos.FindIntended(name, added) is { } intended)
+            if (Typos.FindIntended(name, registrations.ElectionNames) is { } intended)
             {
-                yield return $"{section}:Elections:{name} defines a separate election that " +
+                yield return $"{registrations.SectionPath}:Elections:{name} defines a separate election that " +
                     $"exists only in the configuration; did you mean {intended}?";
             }
-        }
-
-        if (options is { Witness: false, Candidate: null }
-            && unknown.Where(name => options.Elections[name].Candidate is null).ToArray() is [var first, ..] unconfirmed)
-        {
-            yield return $"This process may lead {NameList.Of(unconfirmed)}, which only its configuration defines, and would then keep " +
-                $"the programs that do the work on standby. For this process, set {section}:Elections:{first}:Candidate to false, or " +
-                $"{section}:Candidate for all elections. If it should lead, set either to true, or call AddElection.";
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using Failover.Shared;
 
@@ -14,14 +15,26 @@ internal sealed class ConfigurationProblems(string section)
     /// <summary>Warnings about values that are accepted but may be mistakes.</summary>
     public List<string> Warnings { get; private init; } = [];
 
+    /// <summary>The full keys of the errors found so far.</summary>
+    public List<string> Keys { get; private init; } = [];
+
+    /// <summary>
+    /// The full keys whose values could not be read. They get no further error, which would describe the default instead of the value.
+    /// </summary>
+    public IReadOnlySet<string> Rejected { get; init; } = FrozenSet<string>.Empty;
+
     /// <summary>Returns a view of this collection for the keys below the specified one.</summary>
-    public ConfigurationProblems Within(string key) => new(Key(key)) { _messages = _messages, Warnings = Warnings };
+    public ConfigurationProblems Within(string key) =>
+        new(Key(key)) { _messages = _messages, Warnings = Warnings, Keys = Keys, Rejected = Rejected };
 
     /// <summary>Returns the full key, as the user writes it.</summary>
     public string Key(string key) => section.Length == 0 ? key : $"{section}:{key}";
 
     /// <summary>Adds an error about a value.</summary>
-    public void Add(string key, object? value, string problem) => _messages.Add($"{Key(key)} = {Show(value)}: {problem}");
+    public void Add(string key, object? value, string problem) => Record(Key(key), $"{Key(key)} = {Show(value)}: {problem}");
+
+    /// <summary>Adds an error about a section that has settings.</summary>
+    public void AddForSection(string key, string problem) => Record(Key(key), $"{Key(key)}: {problem}");
 
     /// <summary>Adds a warning about a value that is accepted.</summary>
     public void Warn(string key, object? value, string warning) => Warnings.Add($"{Key(key)} = {Show(value)} {warning}");
@@ -66,6 +79,15 @@ internal sealed class ConfigurationProblems(string section)
         IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
         _ => value.ToString() ?? string.Empty,
     };
+
+    private void Record(string key, string message)
+    {
+        if (!Rejected.Contains(key))
+        {
+            Keys.Add(key);
+            _messages.Add(message);
+        }
+    }
 
     private static string Invariant(double number, string unit) => string.Create(CultureInfo.InvariantCulture, $"{number:0.###} {unit}");
 }

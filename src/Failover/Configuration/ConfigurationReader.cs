@@ -42,12 +42,36 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
             }
             else
             {
-                Inspect([child], typeof(FailoverOptions), string.Empty);
-                Take(spelling.Of).Bind(options);
+                BindSetting(child, options);
             }
         }
 
         options.IsJoinPresent |= children.Any(child => IsKey(child.Key, nameof(options.Join)));
+        RejectMembersWithoutVoters(section.GetSection(nameof(options.Members)), options);
+    }
+
+    /// <summary>Whether a section or any key below it has a value.</summary>
+    public static bool HasValue(IConfiguration section) => section.AsEnumerable().Any(pair => !string.IsNullOrWhiteSpace(pair.Value));
+
+    private void BindSetting(IConfigurationSection setting, FailoverOptions options)
+    {
+        var errors = problems.Messages.Count;
+        Inspect([setting], typeof(FailoverOptions), string.Empty);
+        Take(spelling.Of).Bind(options);
+        if (problems.Messages.Count > errors)
+        {
+            options.RejectedSettings.Add(setting.Key);
+        }
+    }
+
+    /// <summary>A list of variables that are not set leaves only its commas, which must not start a cluster of one.</summary>
+    private void RejectMembersWithoutVoters(IConfigurationSection members, FailoverOptions options)
+    {
+        if (options is { Members.Count: 0, Join.Count: 0, AreVotersRejected: false } && HasValue(members))
+        {
+            problems.Add(members.Key, members.Value, $"contains no usable voter. {ListAdvice(members.Key)}");
+            options.RejectedSettings.Add(members.Key);
+        }
     }
 
     /// <summary>Binds each election separately, because the binder's time grows with the square of the number of keys.</summary>

@@ -90,8 +90,9 @@ public sealed class FailoverOptions
     public bool? Candidate { get; set; }
 
     /// <summary>
-    /// The directory for the Raft log. It must persist across restarts, and only one process may use it at a time. A voter with
-    /// non-loopback addresses requires it, unless its default directory already holds its data. Default:
+    /// The directory for the Raft log. It must persist across restarts, and only one process may use it at a time. Use an absolute
+    /// path outside the application's folder. A voter with non-loopback addresses requires it, and so does the only voter outside
+    /// <c>Development</c>, unless its default directory already holds its data. Default:
     /// <c>Failover/{application}/{cluster}/{member}</c> in the user's local application data folder, or none with <see cref="Join"/>.
     /// </summary>
     public string? DataDirectory { get; set; }
@@ -232,7 +233,8 @@ public sealed class FailoverOptions
     public QuarantineOptions Quarantine { get; } = new();
 
     /// <summary>
-    /// This host's elections by name (1 to 100 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>). See also <c>AddElection</c>.
+    /// The settings of this host's elections by name (1 to 100 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>). Declare each one with
+    /// <c>AddElection</c>.
     /// </summary>
     public IDictionary<string, ElectionOptions> Elections { get; } =
         new Dictionary<string, ElectionOptions>(StringComparer.OrdinalIgnoreCase);
@@ -242,6 +244,12 @@ public sealed class FailoverOptions
 
     /// <summary>Whether this member was meant to join a cluster, but has no address of one.</summary>
     internal bool IsJoinEmpty => IsJoinPresent && Join.Count == 0 && Members.Count == 0;
+
+    /// <summary>The top-level settings for which the configuration has a value that could not be read, and was left out.</summary>
+    internal HashSet<string> RejectedSettings { get; } = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether configured voters were left out, so that nothing can be concluded from their absence.</summary>
+    internal bool AreVotersRejected => RejectedSettings.Contains(nameof(Join)) || RejectedSettings.Contains(nameof(Members));
 
     /// <summary>Whether the application has decided on the voters, even if it removed them again afterwards, as a test may.</summary>
     internal bool HasChosenVoters { get; private set; }

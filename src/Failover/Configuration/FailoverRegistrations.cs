@@ -9,6 +9,7 @@ internal sealed class FailoverRegistrations
     private readonly List<Action<FailoverOptions>> _elections = [];
     private readonly List<Action<FailoverOptions, IConfigurationRoot?>> _configurations = [];
     private readonly List<string> _configurationMessages = [];
+    private readonly HashSet<string> _rejectedKeys = new(StringComparer.OrdinalIgnoreCase);
     private readonly List<string> _warnings = [];
 
     /// <summary>The path of the first configuration section, for messages.</summary>
@@ -16,6 +17,9 @@ internal sealed class FailoverRegistrations
 
     /// <summary>The errors in the keys and values of the configuration.</summary>
     public IReadOnlyList<string> ConfigurationMessages => _configurationMessages;
+
+    /// <summary>The full keys of those errors.</summary>
+    public IReadOnlySet<string> RejectedKeys => _rejectedKeys;
 
     /// <summary>Warnings about configuration values that are accepted but may be mistakes.</summary>
     public IReadOnlyList<string> Warnings => _warnings;
@@ -55,6 +59,10 @@ internal sealed class FailoverRegistrations
     /// <summary>Those of the <see cref="ElectionNames"/> that were added as an ordinary election.</summary>
     public HashSet<string> OrdinaryNames { get; } = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Returns the names of the elections that the options define, and that no registration mentions.</summary>
+    public IEnumerable<string> FindUnmentioned(FailoverOptions options) =>
+        options.Elections.Keys.Except(ElectionNames.Concat(Uses.Select(use => use.Election)), StringComparer.OrdinalIgnoreCase);
+
     /// <summary>Registers the defaults of an election, a set or a group, which the configuration overrides.</summary>
     public void AddElection(string name, Action<ElectionOptions>? configure)
     {
@@ -84,6 +92,7 @@ internal sealed class FailoverRegistrations
             root = configuration as IConfigurationRoot ?? root;
             new ConfigurationReader(problems, new KeySpelling(root, section.Path), root).Bind(section, options);
             _configurationMessages.AddRange(problems.Messages);
+            _rejectedKeys.UnionWith(problems.Keys);
             _warnings.AddRange(problems.Warnings);
         });
     }
@@ -92,6 +101,7 @@ internal sealed class FailoverRegistrations
     public void Configure(FailoverOptions options, IConfigurationRoot? root)
     {
         _configurationMessages.Clear();
+        _rejectedKeys.Clear();
         _warnings.Clear();
         foreach (var election in _elections)
         {

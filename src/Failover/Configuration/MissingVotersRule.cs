@@ -30,8 +30,7 @@ internal static class MissingVotersRule
             return;
         }
 
-        // Services without an environment have no host, and only a host starts a member.
-        if (environment is not null && !environment.IsDevelopment() && !options.IsStandaloneForTest)
+        if (!Trial.Applies(options, environment))
         {
             problems.Add(
                 nameof(options.Join),
@@ -53,7 +52,10 @@ internal static class MissingVotersRule
         return Directory.Exists(path) ? $" {DefaultDirectory.DescribeTakeover(options, path)}" : "";
     }
 
-    /// <summary>The suggested name keeps the default directory, and so the terms, of an earlier run without settings.</summary>
+    /// <summary>
+    /// The suggested name keeps the default directory, and so the terms, of an earlier run without settings. A suggested
+    /// <c>DataDirectory</c> would leave them behind, so the next error requests one if there was no such run.
+    /// </summary>
     private static string DescribeRunningAlone(FailoverOptions options, ConfigurationProblems problems)
     {
         const string Name = ClusterSettings.StandaloneMember;
@@ -61,7 +63,7 @@ internal static class MissingVotersRule
         const string Condition = "If the program never runs twice, not even during a deployment, it can be the only voter";
         return options.IsHostedByCli
             ? $"{Condition}: --member {Name} --members {Name}={Address}"
-            : $"For a trial, pass --environment Development, and in a test, call UseClusterOfOne. {Condition}: " +
+            : $"For a trial, run 'dotnet run -- --environment Development', and in a test, call UseClusterOfOne. {Condition}: " +
                 $"{problems.Key(nameof(options.Member))}={Name} and {problems.Key(nameof(options.Members))}:{Name}={Address}";
     }
 }

@@ -3,8 +3,6 @@ namespace Failover.Configuration;
 /// <summary>Lists names in a message, which must stay short with thousands of elections.</summary>
 internal static class NameList
 {
-    private const int MaxListed = 3;
-
-    public static string Of(IReadOnlyCollection<string> names) =>
-        string.Join(", ", names.Take(MaxListed)) + (names.Count > MaxListed ? $" and {names.Count - MaxListed} more" : "");
+    public static string Of(IReadOnlyCollection<string> names, int maxListed = 3) =>
+        string.Join(", ", names.Take(maxListed)) + (names.Count > maxListed ? $" and {names.Count - maxListed} more" : "");
 }

@@ -68,6 +68,8 @@ public sealed class ServeTests : ProcessTests
     [InlineData("serve --members n1", "--members: 'n1' is not a member; use name=host:port")]
     [InlineData("serve --http 8080", "--http: '8080' is not a valid listen URL")]
     [InlineData("serve --settings missing.json", "--settings: there is no file 'missing.json'.")]
+    [InlineData("serve --listen *:7101 --Failover:Members=a:1,b:1", "every voter needs a name")]
+    [InlineData("serve --join 127.0.0.1:7101 --Failover:DataDirectory='data'", "the quotes are part of the value")]
     [InlineData("serve --member n9 --members n1=127.0.0.1:7101", "Failover:Member = 'n9': is not in Failover:Members: n1.")]
     [InlineData("serve --Failover:LeaseDuraton=00:00:05", "did you mean LeaseDuration?")]
     [InlineData("serve --members n1=a:1,n2=b:1,n3=c:1 --Failover:LeaseDuration=1", "3 settings cannot be used:")]

@@ -1,7 +1,8 @@
 using System.Net;
 using System.Text;
-using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Configuration.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Configuration;
 
@@ -44,11 +45,9 @@ public sealed class AddressListTests
     public void An_empty_Join_in_a_file_is_rejected(string json)
     {
         using var stream = new MemoryStream(Encoding.UTF8.GetBytes($$"""{ "Failover": { "Join": {{json}} } }"""));
-        var services = new ServiceCollection();
-        services.AddFailover(new ConfigurationBuilder().AddJsonStream(stream).Build());
-        using var provider = services.BuildServiceProvider();
+        using var host = OptionsTester.Build(new JsonStreamConfigurationSource { Stream = stream });
 
-        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Errors(provider)), StringComparison.Ordinal);
+        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Errors(host.Services)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,13 +76,44 @@ public sealed class AddressListTests
     [InlineData("Join", "http://n1:8080/failover", "is a URL, but members do not use HTTP between them")]
     [InlineData("Join", "tcp://[fd00::1]:7101", "for example '[fd00::1]:7101'")]
     [InlineData("Join", "n1:7101 n2:7101", "contains several addresses")]
-    [InlineData("Join", "[\"n1:7101\", \"n2:7101\"]", "cannot contain a JSON or YAML list")]
-    [InlineData("Join", "\"n1:7101,n2:7101\"", "the quotes are part of the value")]
-    [InlineData("Members", "host1:7101,host2:7101", "every voter needs a name")]
     [InlineData("Members:n1", "host1:7101,host2:7101", "contains several addresses")]
     [InlineData("ListenAddress", "http://*:7101", "for example '*:7101'")]
     [InlineData("ListenAddress", "7101", "use '*:7101'")]
     [InlineData("ListenAddress", "+:7101", "use '*:7101'")]
     public void Other_forms_are_rejected_with_the_cause(string key, string value, string cause) =>
         Assert.Contains(cause, OptionsTester.Errors((key, value)).First(), StringComparison.Ordinal);
+
+    /// <summary>Neither the call of <c>AddFailover</c> is blamed, nor are the voters reported as missing.</summary>
+    [Theory]
+    [InlineData("Join", "[\"n1:7101\", \"n2:7101\"]", "cannot contain a JSON or YAML list")]
+    [InlineData("Join", "\"n1:7101,n2:7101\"", "the quotes are part of the value")]
+    [InlineData("Join:0", "'n1:7101'", "the quotes are part of the value")]
+    [InlineData("Join:0:Host", "n1", "must be a single value")]
+    [InlineData("Join", ",,", "contains no usable address")]
+    [InlineData("Members", "host1:7101,host2:7101", "every voter needs a name")]
+    [InlineData("Members", "{ n1: host1:7101 }", "cannot contain a JSON or YAML list")]
+    [InlineData("MEMBERS", "\"n1=host1:7101\"", "the quotes are part of the value")]
+    [InlineData("Members:n1", "\"host1:7101\"", "the quotes are part of the value")]
+    [InlineData("Members", ",,", "contains no usable voter")]
+    public void A_malformed_list_is_the_only_error(string key, string value, string cause)
+    {
+        (string, string?)[][] others = [[], [("Member", "n1")], [("Member", "n1"), ("Witness", "true"), ("ListenAddress", "*:7101")]];
+
+        Assert.All(others, other => Assert.All([Environments.Development, Environments.Production], environment =>
+        {
+            using var host = OptionsTester.Build(OptionsTester.Source([(key, value), .. other]), builder =>
+            {
+                builder.Environment.EnvironmentName = environment;
+                builder.Services.AddFailover(builder.Configuration.GetSection("Failover"));
+            });
+
+            Assert.Contains(cause, Assert.Single(OptionsTester.Errors(host.Services)), StringComparison.Ordinal);
+        }));
+    }
+
+    [Fact]
+    public void A_malformed_entry_is_not_reported_as_missing_from_the_list() => Assert.Contains(
+        "the quotes are part of the value",
+        Assert.Single(OptionsTester.Errors(("Member", "n1"), ("Members:n1", "'127.0.0.1:7101'"), ("Members:n2", "127.0.0.1:7102"))),
+        StringComparison.Ordinal);
 }

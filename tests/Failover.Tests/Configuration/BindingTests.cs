@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Failover.Configuration;
-using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Configuration.Json;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests.Configuration;
@@ -134,15 +134,14 @@ public sealed class BindingTests
     }
 
     [Fact]
-    public async Task An_election_in_the_configuration_needs_nothing_else()
+    public void An_election_in_the_configuration_needs_no_value()
     {
-        const string json = """{ "Failover": { "Elections": { "orders": {}, "billing": { "Priority": 1 }, "stock": {} } } }""";
+        const string json = """{ "Failover": { "Elections": { "orders": {}, "billing": { "Priority": 1 }, "stock": {} }, "Candidate": true } }""";
         using var stream = new MemoryStream(Encoding.UTF8.GetBytes(json));
-        var services = new ServiceCollection();
-        services.AddFailover(new ConfigurationBuilder().AddJsonStream(stream).Build());
-        await using var provider = services.BuildServiceProvider();
+        using var host = OptionsTester.Build(
+            new JsonStreamConfigurationSource { Stream = stream }, builder => builder.Services.AddFailover(builder.Configuration));
 
-        var elections = provider.GetRequiredService<ClusterSettings>().Elections;
+        var elections = host.Services.GetRequiredService<ClusterSettings>().Elections;
 
         Assert.Equal(["billing", "orders", "stock"], elections.Keys.Order());
     }

@@ -17,6 +17,7 @@ public sealed class CandidateTests
         var section = OptionsTester.Section(
             ("Candidate", member), ("Elections:jobs:Candidate", election), ("Elections:orders:Candidate", election));
         services.AddFailover(section)
+            .AddElection("jobs")
             .AddElection("mail")
             .AddPartitionedLeaderService<Idle>("orders", 1);
         await using var provider = services.BuildServiceProvider();

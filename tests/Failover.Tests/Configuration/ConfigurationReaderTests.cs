@@ -31,6 +31,29 @@ public sealed class ConfigurationReaderTests
     public void Invalid_keys_and_values_are_reported(string key, string value, string message) =>
         Assert.EndsWith(message, Assert.Single(OptionsTester.Errors((key, value))), StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("Member", "n1")]
+    [InlineData("DataDirectory", "/var/lib/shop")]
+    [InlineData("TrustNetwork", "true")]
+    [InlineData("Elections:orders:Promotion:Policy", "operator-approved")]
+    public void A_rejected_value_is_not_also_reported_as_missing(string key, string value)
+    {
+        var settings = new Dictionary<string, string?>
+        {
+            ["Member"] = "n1",
+            ["Members"] = "n1=n1.example:7101",
+            ["DataDirectory"] = "/var/lib/shop",
+            ["TrustNetwork"] = "true",
+            ["Elections:orders:Promotion:Approvals"] = "2",
+            ["Elections:orders:Promotion:Policy"] = "operator-approved",
+            [key] = $"\"{value}\"",
+        };
+
+        var error = Assert.Single(OptionsTester.Errors([.. settings.Select(setting => (setting.Key, setting.Value))]));
+
+        Assert.StartsWith($"Failover:{key} = '\"{value}\"': the quotes", error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Valid_settings_are_bound_despite_invalid_ones() => Assert.Equal(
         [

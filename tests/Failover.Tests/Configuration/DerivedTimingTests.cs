@@ -103,9 +103,7 @@ public sealed class DerivedTimingTests
 
     private static Timing TimingOf(Action<FailoverOptions> configure)
     {
-        var services = new ServiceCollection();
-        services.AddFailover(configure);
-        using var provider = services.BuildServiceProvider();
-        return provider.GetRequiredService<ClusterSettings>().Timing;
+        using var host = OptionsTester.Build(OptionsTester.Source(), builder => builder.Services.AddFailover(configure));
+        return host.Services.GetRequiredService<ClusterSettings>().Timing;
     }
 }

@@ -46,7 +46,7 @@ public sealed class ManyElectionSettingsTests
             .AddInMemoryCollection(overrides.Select(pair => KeyValuePair.Create($"Failover:Elections:{pair.Key}", pair.Value)))
             .Build();
         var services = new ServiceCollection().AddSingleton(configuration);
-        services.AddFailover(configuration.GetSection("Failover"));
+        services.AddFailover(configuration.GetSection("Failover")).Services.AddFailover(options => options.Candidate = true);
         return services.BuildServiceProvider();
     }
 

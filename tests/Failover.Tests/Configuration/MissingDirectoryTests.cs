@@ -6,14 +6,19 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>A voter on a network that has no <c>DataDirectory</c>. No member starts, so the addresses are never used.</summary>
+/// <summary>A deployed voter that has no <c>DataDirectory</c>. No member starts, so the addresses are never used.</summary>
 public sealed class MissingDirectoryTests : IDisposable
 {
-    private const string Error = "Failover:DataDirectory = (not set): a voter on a network needs a directory that survives";
+    private const string Error = "Failover:DataDirectory = (not set): this voter needs a directory that survives restarts and " +
+        "deployments: an absolute path outside the application's folder, which in a container is on a volume.";
 
     private static readonly (string, string?)[] Voter = [("Member", "n1"), ("Members", "n1=n1.example:7101,n2=n2.example:7101")];
 
+    private static readonly (string, string?)[] OnlyVoter = [("Member", "n1"), ("Members", "n1=127.0.0.1:7101")];
+
     private readonly string _application = $"failover-directory-tests-{Guid.NewGuid():N}";
+
+    private string _environment = Environments.Production;
 
     public void Dispose()
     {
@@ -30,6 +35,7 @@ public sealed class MissingDirectoryTests : IDisposable
     [InlineData("n1=127.0.0.1:7101", "ListenAddress", "*:7101")]
     [InlineData("n1=127.0.0.1:7101", "ClusterAddress", "n1.example:7101")]
     [InlineData("n1=n1.example:7101", "Witness", "true")]
+    [InlineData("n1=127.0.0.1:7101", "WarmUp", "false")]
     public void It_is_rejected_with_its_default_path_which_is_not_created(string members, string key, string value)
     {
         var error = Assert.Single(Errors(("Member", "n1"), ("Members", members), (key, value)));
@@ -109,6 +115,45 @@ public sealed class MissingDirectoryTests : IDisposable
         Assert.False(Accept(("Member", "web"), ("Join", "n1.example:7101"), ("ListenAddress", "*:7101")).CanVote);
     }
 
+    [Fact]
+    public void The_only_voter_needs_no_setting_in_development_or_as_a_witness()
+    {
+        Assert.Equal(DefaultOf("n1"), Accept([.. OnlyVoter, ("Witness", "true")]).DataDirectory);
+
+        _environment = Environments.Development;
+
+        Assert.Equal(DefaultOf("n1"), Accept(OnlyVoter).DataDirectory);
+    }
+
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("local")]
+    public void The_only_voter_needs_no_setting_if_it_has_data_or_takes_over_a_run_without_settings(string stored)
+    {
+        Store(DefaultOf(stored), stored);
+
+        Assert.Equal(DefaultOf("n1"), Accept(OnlyVoter).DataDirectory);
+    }
+
+    [Fact]
+    public void The_only_voter_needs_the_setting_if_another_voter_has_taken_over_that_run()
+    {
+        Store(DefaultOf("local"), "n2");
+
+        Assert.StartsWith(Error, Assert.Single(Errors(OnlyVoter)), StringComparison.Ordinal);
+    }
+
+    /// <summary>The directory is not moved onto other files, so the voter would start again at term 1.</summary>
+    [Fact]
+    public void The_only_voter_needs_the_setting_if_a_stray_file_prevents_the_takeover()
+    {
+        Store(DefaultOf("local"), "local");
+        Directory.CreateDirectory(DefaultOf("n1"));
+        File.WriteAllText(Path.Combine(DefaultOf("n1"), "notes.txt"), "");
+
+        Assert.Contains($"'{DefaultOf("local")}' holds the terms", Assert.Single(Errors(OnlyVoter)), StringComparison.Ordinal);
+    }
+
     private string DefaultOf(string member) =>
         new ClusterSettings(new FailoverOptions { Member = member }, _application).DataDirectory;
 
@@ -123,8 +168,9 @@ public sealed class MissingDirectoryTests : IDisposable
 
     private ClusterSettings Accept(params (string Key, string? Value)[] settings)
     {
-        var builder = Host.CreateEmptyApplicationBuilder(new() { ApplicationName = _application });
-        builder.Services.AddFailover(OptionsTester.Section([.. settings, ("TrustNetwork", "true")]));
+        var builder = Host.CreateEmptyApplicationBuilder(new() { ApplicationName = _application, EnvironmentName = _environment });
+        builder.Configuration.Sources.Add(OptionsTester.Source([.. settings, ("TrustNetwork", "true")]));
+        builder.Services.AddFailover(builder.Configuration.GetSection("Failover"));
         using var host = builder.Build();
         return host.Services.GetRequiredService<ClusterSettings>();
     }

@@ -1,6 +1,7 @@
 using Failover.Configuration;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Configuration;
 
@@ -12,14 +13,14 @@ public sealed class MissingPolicyTests
     [Fact]
     public void Elections_sets_and_groups_with_the_same_mistake_share_one_error()
     {
-        using var provider = Provide(services => services.AddFailover()
+        using var host = Build(services => services.AddFailover()
             .AddElection("orders", RequireTwo).AddPartitionSet("shards", 4, RequireTwo).AddElectionGroup("tenant", RequireTwo));
 
         Assert.Equal(
             "Failover:Elections:orders:Promotion:Policy = (not set): Approvals is set, but no promotion in orders, shards, tenant " +
             "would wait for approval. Set Policy to operator-approved or automatic-within-limits. If promotions are meant to be " +
             "automatic, remove Approvals, or set Policy to automatic.",
-            Assert.Single(OptionsTester.Errors(provider)));
+            Assert.Single(OptionsTester.Errors(host.Services)));
 
         static void RequireTwo(ElectionOptions election) => election.Promotion.Approvals = 2;
     }
@@ -38,8 +39,8 @@ public sealed class MissingPolicyTests
 
         Assert.All(setups, setup =>
         {
-            using var provider = Provide(setup);
-            Assert.Contains("Promotion:Policy = (not set)", Assert.Single(OptionsTester.Errors(provider)), StringComparison.Ordinal);
+            using var host = Build(setup);
+            Assert.Contains("Promotion:Policy = (not set)", Assert.Single(OptionsTester.Errors(host.Services)), StringComparison.Ordinal);
         });
     }
 
@@ -57,9 +58,9 @@ public sealed class MissingPolicyTests
 
         Assert.All(setups, setup =>
         {
-            using var provider = Provide(setup);
+            using var host = Build(setup);
             Assert.Contains(
-                provider.GetRequiredService<ClusterSettings>().Advice,
+                host.Services.GetRequiredService<ClusterSettings>().Advice,
                 advice => advice.Contains("Approvals has no effect", StringComparison.Ordinal));
         });
     }
@@ -77,10 +78,9 @@ public sealed class MissingPolicyTests
     public void A_member_that_cannot_lead_the_election_needs_no_policy(string key, string value) =>
         Assert.Equal("n1", OptionsTester.Accept(Approvals, (key, value), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).Self);
 
-    private static ServiceProvider Provide(Action<IServiceCollection> register)
+    private static IHost Build(Action<IServiceCollection> register) => OptionsTester.Build(OptionsTester.Source(), builder =>
     {
-        var services = new ServiceCollection();
-        register(services);
-        return services.BuildServiceProvider();
-    }
+        builder.Services.AddFailover().AddElection("orders");
+        register(builder.Services);
+    });
 }

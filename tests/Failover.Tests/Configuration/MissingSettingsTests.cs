@@ -19,7 +19,7 @@ public sealed class MissingSettingsTests
         "Failover:Join = (not set): without it or Failover:Members, every replica would form a cluster of one and lead at the same " +
         "time. Set Join to the addresses of the voters, or list all voters in Members. " +
         $"appsettings.json is read from the content root, which is '{Root}'. " +
-        "For a trial, pass --environment Development, and in a test, call UseClusterOfOne. " +
+        "For a trial, run 'dotnet run -- --environment Development', and in a test, call UseClusterOfOne. " +
         "If the program never runs twice, not even during a deployment, it can be the only voter: " +
         "Failover:Member=local and Failover:Members:local=127.0.0.1:7101",
         Assert.Single(Errors(environment)));
@@ -52,7 +52,7 @@ public sealed class MissingSettingsTests
 
     [Fact]
     public void Nothing_is_logged_if_the_single_member_is_listed() =>
-        Assert.Empty(Advice("Production", ("Members:n1", "127.0.0.1:7101"), ("Member", "n1")));
+        Assert.Empty(Advice("Production", ("Members:n1", "127.0.0.1:7101"), ("Member", "n1"), ("DataDirectory", "data")));
 
     [Theory]
     [InlineData("Production")]
@@ -74,23 +74,6 @@ public sealed class MissingSettingsTests
     public void A_misspelled_election_name_causes_a_warning(string name, bool isSlip) => Assert.Equal(
         isSlip ? [$"Failover:Elections:{name} defines a separate election that exists only in the configuration; did you mean orders?"] : [],
         Advice("Development", ($"Elections:{name}:Priority", "1"), ("Candidate", "true")));
-
-    [Fact]
-    public void Elections_that_only_the_settings_define_cause_one_warning_that_names_the_fix()
-    {
-        var warning = Assert.Single(Advice("Development", [.. "abcde".Select(name => ($"Elections:{name}:Priority", (string?)"1"))]));
-
-        Assert.StartsWith("This process may lead a, b, c and 2 more, which only its configuration", warning, StringComparison.Ordinal);
-        Assert.Contains("set Failover:Elections:a:Candidate to false", warning, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("Candidate", "true")]
-    [InlineData("Candidate", "false")]
-    [InlineData("Elections:reports:Candidate", "True")]
-    [InlineData("Elections:reports:Candidate", "false")]
-    public void An_explicit_Candidate_setting_silences_that_warning(string key, string value) =>
-        Assert.Empty(Advice("Development", ("Elections:reports:Priority", "1"), (key, value)));
 
     [Theory]
     [InlineData("Approvals", "2")]

@@ -15,6 +15,7 @@ public sealed class NameSpellingTests
         ["Failover:Members:n1"] = "127.0.0.1:7101",
         ["Failover:Members:n2"] = "127.0.0.1:7102",
         ["Failover:Members:n3"] = "127.0.0.1:7103",
+        ["Failover:Elections:stock:Candidate"] = "true",
         ["Failover:Elections:stock:Promotion:Policy"] = "Automatic-Within-Limits",
         ["Failover:Elections:stock:Promotion:WithinLabel"] = "zone",
     };

@@ -2,6 +2,7 @@ using Failover.Configuration;
 using Failover.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Configuration;
 
@@ -21,12 +22,13 @@ public sealed class UnboundSectionTests
             (services, _) => services.AddFailover(),
             (services, _) => services.AddFailover(options => options.Member = "n1"),
             (services, configuration) => services.AddFailover(configuration.GetSection("Failovr")),
+            (services, _) => services.AddFailover(OptionsTester.Section(("LogLevel:Default", "Warning"))),
         ];
 
         Assert.All(mistakes, mistake =>
         {
-            using var provider = Provide(key, Address, mistake);
-            var error = Assert.Single(OptionsTester.Errors(provider));
+            using var host = Build(key, Address, mistake);
+            var error = Assert.Single(OptionsTester.Errors(host.Services));
             Assert.StartsWith($"Failover:{named} is set in the host's configuration", error, StringComparison.Ordinal);
             Assert.Contains("AddFailover(builder.Configuration.GetSection(\"Failover\"))", error, StringComparison.Ordinal);
         });
@@ -47,8 +49,8 @@ public sealed class UnboundSectionTests
 
         Assert.All(setups, setup =>
         {
-            using var provider = Provide("Members:n1", Address, setup);
-            Assert.Single(provider.GetRequiredService<ClusterSettings>().InitialVoters.Members);
+            using var host = Build("Members:n1", Address, setup);
+            Assert.Single(host.Services.GetRequiredService<ClusterSettings>().InitialVoters.Members);
         });
     }
 
@@ -57,16 +59,11 @@ public sealed class UnboundSectionTests
     [InlineData("WarmUp", "false")]
     public void A_section_that_lists_no_voters_is_no_error(string key, string value)
     {
-        using var provider = Provide(key, value, (services, _) => services.AddFailover());
+        using var host = Build(key, value, (services, _) => services.AddFailover());
 
-        Assert.Equal(ClusterSettings.StandaloneMember, provider.GetRequiredService<ClusterSettings>().Self);
+        Assert.Equal(ClusterSettings.StandaloneMember, host.Services.GetRequiredService<ClusterSettings>().Self);
     }
 
-    private static ServiceProvider Provide(string key, string value, Action<IServiceCollection, IConfiguration> register)
-    {
-        IConfiguration configuration = new ConfigurationBuilder().AddInMemoryCollection([new($"Failover:{key}", value)]).Build();
-        var services = new ServiceCollection().AddSingleton(configuration);
-        register(services, configuration);
-        return services.BuildServiceProvider();
-    }
+    private static IHost Build(string key, string value, Action<IServiceCollection, IConfiguration> register) =>
+        OptionsTester.Build(OptionsTester.Source((key, value)), builder => register(builder.Services, builder.Configuration));
 }

@@ -28,7 +28,7 @@ public sealed class RegistrationTests
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         const string message =
-            "No election 'oders' is registered. Registered elections: orders. Call AddElection(\"oders\"), or add it to the configuration.";
+            "No election 'oders' is registered. Registered elections: orders. Call AddElection(\"oders\").";
 
         var error = Assert.Throws<ArgumentException>(() => provider.GetRequiredService<ILeaderElectionFactory>().Get("oders"));
         Assert.StartsWith(message, error.Message, StringComparison.Ordinal);

@@ -14,8 +14,8 @@ public interface IFailoverBuilder
     IServiceCollection Services { get; }
 
     /// <summary>
-    /// Registers an election, which is then available as a keyed <see cref="ILeaderElection"/>. Elections defined in the configuration are
-    /// registered automatically.
+    /// Registers an election, which is then available as a keyed <see cref="ILeaderElection"/>. A host fails to start if it has
+    /// settings for an election that its code does not mention, unless <see cref="ElectionOptions.Candidate"/> is set.
     /// </summary>
     /// <param name="name">The election's name: 1 to 100 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>.</param>
     /// <param name="configure">

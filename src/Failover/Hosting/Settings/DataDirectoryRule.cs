@@ -1,24 +1,28 @@
 using Failover.Configuration;
 using Failover.Shared;
 using Failover.Storage;
+using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting;
 
 /// <summary>
-/// Requires a data directory of a voter on a network. Its default directory may be inside a container, which the next deployment
-/// replaces. A voter that already has data there keeps it.
+/// Requires a data directory of a voter on a network, and of the only voter of a deployed program. The default directory may be inside
+/// a container, which the next deployment replaces. A voter that already has data there keeps it.
 /// </summary>
 internal static class DataDirectoryRule
 {
     private const string Standalone = ClusterSettings.StandaloneMember;
 
-    public static void Check(FailoverOptions options, string application, ConfigurationProblems problems)
+    public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
     {
-        if (options.DataDirectory is not null || !IsOnNetwork(options) || FindVoterName(options) is not { } self)
+        var isOnNetwork = IsOnNetwork(options);
+        var isDeployed = isOnNetwork || (IsOnlyVoter(options) && !Trial.Applies(options, environment));
+        if (options.DataDirectory is not null || !isDeployed || FindVoterName(options) is not { } self)
         {
             return;
         }
 
+        var application = DefaultDirectory.ApplicationOf(environment);
         var own = DefaultDirectory.Find(application, options.ClusterId, self);
         if (own is not null && MayHoldData(own))
         {
@@ -28,6 +32,12 @@ internal static class DataDirectoryRule
         var fix = $"Set {DefaultDirectory.SettingOf(options)} to such a directory.";
         if (DefaultDirectory.Find(application, options.ClusterId, Standalone) is { } alone && CanTakeOver(alone, self))
         {
+            // The only voter on loopback is the process that ran alone, and moves that directory when it starts.
+            if (!isOnNetwork && own is not null && PreviousDirectory.NeedsMove(alone, own))
+            {
+                return;
+            }
+
             fix = DefaultDirectory.DescribeTakeover(options, alone);
         }
         else if (own is not null)
@@ -39,8 +49,12 @@ internal static class DataDirectoryRule
         problems.Add(
             nameof(options.DataDirectory),
             null,
-            $"a voter on a network needs a directory that survives restarts and deployments, which in a container is a volume. {fix}");
+            "this voter needs a directory that survives restarts and deployments: an absolute path outside the application's folder, " +
+            $"which in a container is on a volume. {fix}");
     }
+
+    /// <summary>A witness on loopback, such as <c>failover serve</c> without options, serves a trial on one machine.</summary>
+    private static bool IsOnlyVoter(FailoverOptions options) => !options.Witness && MemberEntry.Read(options.Members).Count() == 1;
 
     private static bool IsOnNetwork(FailoverOptions options) =>
         MemberEntry.Read(options.Members).Select(member => member.Address).Append(options.ClusterAddress?.Trim())

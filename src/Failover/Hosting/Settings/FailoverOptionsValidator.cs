@@ -19,11 +19,16 @@ internal sealed class FailoverOptionsValidator(
             return ValidateOptionsResult.Fail(unbound);
         }
 
-        var problems = new ConfigurationProblems(registrations.SectionPath);
+        var problems = new ConfigurationProblems(registrations.SectionPath) { Rejected = registrations.RejectedKeys };
         GeneralRules.Check(options, problems);
-        MemberRules.Check(options, environment, problems);
-        DataDirectoryRule.Check(options, DefaultDirectory.ApplicationOf(environment), problems);
-        TlsRules.Check(options, problems);
+
+        // These rules depend on the voters, and would take an incomplete list for the configured one.
+        if (!options.AreVotersRejected)
+        {
+            MemberRules.Check(options, environment, problems);
+            DataDirectoryRule.Check(options, environment, problems);
+            TlsRules.Check(options, problems);
+        }
 
         AlertRules.Check(options.Alerts, problems);
         TimingRules.Check(options, problems);
