@@ -15,13 +15,17 @@ internal static class DotNet
     public static Task<string> RunAsync(string directory, params string[] arguments) =>
         RunProgramAsync(Host, directory, arguments, ("DOTNET_TieredPGO", "0"));
 
+    /// <summary>Runs a command that must fail, and returns what it printed.</summary>
+    public static Task<string> FailAsync(string directory, params string[] arguments) =>
+        RunProgramAsync(Host, directory, arguments, ("DOTNET_TieredPGO", "0"), succeeds: false);
+
     /// <summary>Runs a program that was built or installed, under this SDK's runtime.</summary>
     public static Task<string> RunProgramAsync(string program, string directory, params string[] arguments) =>
         RunProgramAsync(program, directory, arguments, variable: null);
 
     /// <summary>Runs a program with an additional environment variable.</summary>
     public static async Task<string> RunProgramAsync(
-        string program, string directory, string[] arguments, (string Name, string Value)? variable)
+        string program, string directory, string[] arguments, (string Name, string Value)? variable, bool succeeds = true)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -68,7 +72,7 @@ internal static class DotNet
         }
 
         var text = output.ToString();
-        Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments)} ended with {process.ExitCode}:\n{text}");
+        Assert.True((process.ExitCode == 0) == succeeds, $"{program} {string.Join(' ', arguments)} ended with {process.ExitCode}:\n{text}");
         return text;
     }
 

@@ -82,13 +82,14 @@ public sealed partial class PackageTests(PackedFeed packages)
         Assert.DoesNotContain("warning ", await DotNet.RunAsync(consumer, "build"), StringComparison.Ordinal);
     }
 
+    /// <summary><c>dotnet run</c> has its own <c>--environment</c>, so only the SDK shows whether the advice reaches the program.</summary>
     [Fact]
-    public async Task A_consumer_builds_and_runs_with_the_packages()
+    public async Task A_consumer_builds_and_runs_with_the_packages_and_the_command_that_its_first_error_prints()
     {
         var consumer = packages.CreateConsumer("consumer");
 
-        var printed = await DotNet.RunAsync(
-            consumer, "run", "--", "--environment=Development", $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
+        var trial = TrialCommand().Match(await DotNet.FailAsync(consumer, "run")).Groups[1].Value.Split(' ');
+        var printed = await DotNet.RunAsync(consumer, [.. trial, $"--Failover:DataDirectory={Path.Combine(consumer, "data")}"]);
 
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
         Assert.False(Directory.Exists(Path.Combine(PackedFeed.MachinePackages, "failover", packages.Version)));
@@ -165,6 +166,9 @@ public sealed partial class PackageTests(PackedFeed packages)
 
     [GeneratedRegex("```csharp(.*?)```", RegexOptions.Singleline)]
     private static partial Regex Sample();
+
+    [GeneratedRegex("For a trial, run 'dotnet ([^']+)'")]
+    private static partial Regex TrialCommand();
 
     [GeneratedRegex("""<PackageReference Include="Microsoft\.Extensions\.[^>]*>""")]
     private static partial Regex ExtensionsReference();
