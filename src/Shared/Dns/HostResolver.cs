@@ -29,11 +29,13 @@ internal sealed class HostResolver(Func<DnsEndPoint, IPAddress[]> resolve)
 
     /// <summary>Returns the addresses of a host. An IP address needs no lookup, and is returned at once.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The name could not be resolved.</exception>
+    /// <exception cref="ArgumentException">The host is <c>0.0.0.0</c> or <c>::</c>, which would connect to this machine.</exception>
     public Task<IPAddress[]> LookUpAsync(DnsEndPoint endpoint)
     {
-        if (IPAddress.TryParse(endpoint.Host, out var address))
+        if (IPAddress.TryParse(endpoint.Host, out _))
         {
-            return Task.FromResult<IPAddress[]>([address]);
+            // This does not block for an IP address, and applies the same checks as .NET's own connections.
+            return Task.FromResult(Dns.GetHostAddresses(endpoint.Host, endpoint.AddressFamily));
         }
 
         var name = new DnsEndPoint(endpoint.Host, port: 0, endpoint.AddressFamily);

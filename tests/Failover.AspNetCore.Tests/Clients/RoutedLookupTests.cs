@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.AspNetCore.Tests.Clients;
 
@@ -15,6 +16,26 @@ public sealed class RoutedLookupTests : RoutingTestBase
         Assert.Equal("/a Bearer secret body", await PostAsync(CreateClient()));
 
         Assert.Equal([false], lookups.UsedThreadPool);
+    }
+
+    /// <summary>A connection to 0.0.0.0 would reach the server on this machine, which is not the leader.</summary>
+    [Fact]
+    public async Task A_leader_that_advertises_an_unspecified_address_is_unreachable()
+    {
+        var address = $"http://0.0.0.0:{new Uri(await EchoAsync()).Port}";
+        Election.ElectOther("n2", address);
+
+        // The clock stands still, so the only attempt is not cancelled.
+        Services.AddSingleton<TimeProvider>(new FakeTimeProvider()).AddKeyedSingleton<ILeaderElection>("orders", Election)
+            .AddHttpClient("orders")
+            .ConfigurePrimaryHttpMessageHandler(() => new SocketsHttpHandler { UseProxy = false })
+            .RouteToLeader("orders", routing => routing.MaxWait = TimeSpan.Zero);
+        var client = BuildServices().GetRequiredService<IHttpClientFactory>().CreateClient("orders");
+
+        var error = await Assert.ThrowsAsync<HttpRequestException>(() => PostAsync(client).SoonAsync());
+
+        Assert.Contains($"the leader, n2, is unreachable at {address}", error.Message, StringComparison.Ordinal);
+        Assert.Contains("unspecified address", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

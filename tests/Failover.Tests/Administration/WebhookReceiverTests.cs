@@ -33,6 +33,18 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
+    public async Task An_unspecified_address_is_reported_as_a_problem()
+    {
+        await using var server = new CannedServer(null, Taken);
+        var address = new UriBuilder($"http://{server.Authority}/hook") { Host = "0.0.0.0" }.Uri;
+        Assert.SkipWhen(HttpClient.DefaultProxy.GetProxy(address) is not null, "The request would go to this machine's proxy.");
+        using var webhook = new WebhookReceiver(address);
+
+        Assert.Contains("unspecified address", (await webhook.CheckAsync(Cancelled))?.Text, StringComparison.Ordinal);
+        Assert.Contains("unspecified address", (await webhook.SendAsync(Alert, Cancelled))?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_user_agent_names_Failover()
     {
         await using var server = new CannedServer(null, Taken);

@@ -66,6 +66,17 @@ public sealed class HostResolverTests : IDisposable
         Assert.Equal(names.Length, _lookups.Count);
     }
 
+    [Theory]
+    [InlineData("0.0.0.0")]
+    [InlineData("0")]
+    [InlineData("::")]
+    [InlineData("[::]")]
+    public Task An_unspecified_address_is_rejected(string host) => Assert.ThrowsAsync<ArgumentException>(() => LookUpAsync(host));
+
+    [Fact]
+    public async Task An_IP_address_of_another_family_is_not_returned() =>
+        Assert.Empty(await _resolver.LookUpAsync(new DnsEndPoint("127.0.0.1", 7101, AddressFamily.InterNetworkV6)));
+
     [Fact]
     public async Task Failed_lookups_release_their_threads()
     {
