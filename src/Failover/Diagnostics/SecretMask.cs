@@ -40,10 +40,20 @@ internal static partial class SecretMask
         [^\s"',;\\<>()\[\]{}]+ (?<![.:])
         """;
 
+    /// <summary>
+    /// A character of a URL's user information. It never begins the next URL, which keeps the time linear, or the name by which
+    /// <see cref="ApplyToAllKeys"/> later recognizes a value.
+    /// </summary>
+    private const string UserCharacter = $"""(?:(?!://|key(?:=|{Quote}))[^\s@"])""";
+
     /// <summary>Converts the text to a single line, and masks its secrets.</summary>
-    /// <remarks>JSON comes first, because the other forms can end in the middle of a later property's value.</remarks>
-    public static string Apply(string? text) =>
-        Credential().Replace(SecretProperty().Replace(PlainText.OneLine(text ?? ""), Hidden), Hidden);
+    /// <remarks>The order matters, because each form can end in the middle of a value that an earlier one masks completely.</remarks>
+    public static string Apply(string? text)
+    {
+        var masked = SecretProperty().Replace(PlainText.OneLine(text ?? ""), Hidden);
+        masked = Credential().Replace(masked, Hidden);
+        return UserWithSlashInPassword().Replace(masked, Hidden);
+    }
 
     /// <summary>Also masks the value of every other name that ends in "key".</summary>
     public static string ApplyToAllKeys(string text) => AssignedKey().Replace(KeyProperty().Replace(Apply(text), Hidden), Hidden);
@@ -57,6 +67,13 @@ internal static partial class SecretMask
     /// <summary>An assigned secret, a bearer token, or the user information of a URL.</summary>
     [GeneratedRegex($@"(?<={SecretName}[ ]*=){AssignedValue} | {BearerToken} | (?<=://)[^/\s]+@", Options)]
     private static partial Regex Credential();
+
+    /// <summary>
+    /// The user information of a URL whose password contains a slash. A port or an IPv6 address shows that the slash begins a path instead.
+    /// </summary>
+    [GeneratedRegex(
+        $@"(?<=://) (?>(?:(?![/:\[]){UserCharacter})*) : (?![0-9]+/) (?>{UserCharacter}*) @ (?:(?>(?:(?!/){UserCharacter})*)@)*", Options)]
+    private static partial Regex UserWithSlashInPassword();
 
     [GeneratedRegex($"(?<=key[ ]*=){AssignedValue}", Options)]
     private static partial Regex AssignedKey();

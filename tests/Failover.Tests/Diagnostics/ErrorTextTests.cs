@@ -62,6 +62,46 @@ public sealed class ErrorTextTests
     }
 
     [Theory]
+    [InlineData("amqp://app:ab/cd+e==@mq/shop is down", "amqp://(hidden)mq/shop is down")]
+    [InlineData("redis://:ab/cd@cache:6379/0", "redis://(hidden)cache:6379/0")]
+    [InlineData("amqp://app:/ab@mq", "amqp://(hidden)mq")]
+    [InlineData("amqp://app://a/b@mq", "amqp://(hidden)mq")]
+    [InlineData("amqp://app:12a/b@mq", "amqp://(hidden)mq")]
+    [InlineData("amqp://app:a:1/b?c#d;e@mq", "amqp://(hidden)mq")]
+    [InlineData("amqp://app:a/b@c@mq/shop", "amqp://(hidden)mq/shop")]
+    [InlineData("postgres://app@server:a/b@db/shop", "postgres://(hidden)db/shop")]
+    [InlineData("https://app:a/b@[fd00::1]:443/@scope/name", "https://(hidden)[fd00::1]:443/@scope/name")]
+    [InlineData("https://app:ab@npm:443/@scope/name", "https://(hidden)npm:443/@scope/name")]
+    [InlineData("http://a:80,amqp://app:a/b@mq,amqp://app:c/d@mq2", "http://a:80,amqp://(hidden)mq,amqp://(hidden)mq2")]
+    public void A_password_with_a_slash_is_masked_in_a_URL(string message, string masked)
+    {
+        Assert.Equal($"IOException: {masked}", ErrorText.Of(new IOException(message)));
+        Assert.Equal(masked, SecretMask.ApplyToAllKeys(masked));
+    }
+
+    [Theory]
+    [InlineData("https://npm/@scope/name")]
+    [InlineData("https://npm:8443/@scope/name")]
+    [InlineData("https://registry/shop:v1@sha256:ab")]
+    [InlineData("http://[::1]/users/ann@x.org")]
+    [InlineData("http://[fd00::a]:80/users/ann@x.org")]
+    [InlineData("file:///C:/Users/ann@x.org")]
+    [InlineData("http://a:80,http://b/users/ann@x.org")]
+    [InlineData("http://db:5432 rejected shop/ann@x.org")]
+    [InlineData("""{"url":"http://db:5432","path":"/users/ann@x.org"}""")]
+    public void The_host_of_a_URL_with_an_at_sign_in_its_path_is_kept(string message) =>
+        Assert.Equal($"IOException: {message}", ErrorText.Of(new IOException(message)));
+
+    /// <summary>Each text up to the at sign also looks like a user name and a password.</summary>
+    [Theory]
+    [InlineData("sqlserver://db:1433;database=a/b;password=top@secret")]
+    [InlineData("sqlserver://db:1433;database=a/b;partitionKey=top@secret")]
+    [InlineData("{'url':'http://db:80','path':'/a','partitionKey':'top@secret'}")]
+    [InlineData("http://db:80,/a,Bearer:top@secret")]
+    public void A_URL_does_not_expose_the_end_of_a_later_secret(string message) =>
+        Assert.DoesNotMatch("top|secret", AlertText.QuoteError(ErrorText.Of(new IOException(message))));
+
+    [Theory]
     [InlineData("The bearer token has expired, so Bearer authentication failed. Send a Bearer token.")]
     [InlineData("Bearer authorization failed")]
     [InlineData("WWW-Authenticate: Bearer realm=\"shop\"")]
@@ -136,6 +176,16 @@ public sealed class ErrorTextTests
     [InlineData("", "Bearer ")]
     [InlineData("", "Bearer:")]
     [InlineData("", "://a")]
+    [InlineData("", "://")]
+    [InlineData("", "://a:b/")]
+    [InlineData("", "://:/@")]
+    [InlineData("://", "a")]
+    [InlineData("://", ":")]
+    [InlineData("://a:", "1")]
+    [InlineData("://a:", "/")]
+    [InlineData("://a:/", "@")]
+    [InlineData("://a:/@", "a")]
+    [InlineData("://a:/", "a@")]
     public async Task Huge_messages_are_masked_in_linear_time(string start, string part)
     {
         var message = $"Password=a;{start}{string.Concat(Enumerable.Repeat(part, 1_000_000 / part.Length))}";
