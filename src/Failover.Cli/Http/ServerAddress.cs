@@ -52,15 +52,19 @@ internal sealed partial record ServerAddress
 
     private static string? Problem(string text, out Uri? uri)
     {
+        const string HasCredentials = "a URL must not contain a user name or password; use --token or --cert";
         if (!Uri.TryCreate(text, UriKind.Absolute, out uri) || uri.Scheme is not ("http" or "https") || uri.Host.Length == 0)
         {
-            return $"'{text}' is not an http or https URL; use a form such as https://n1.example.com:8443, " +
-                "http://localhost:8080/failover or localhost:8080";
+            // A slash in a password makes the URL invalid, and the error must not repeat that password.
+            return text.Contains('@', StringComparison.Ordinal)
+                ? HasCredentials
+                : $"'{text}' is not an http or https URL; use a form such as https://n1.example.com:8443, " +
+                    "http://localhost:8080/failover or localhost:8080";
         }
 
         if (uri.UserInfo.Length > 0)
         {
-            return "a URL must not contain a user name or password; use --token or --cert";
+            return HasCredentials;
         }
 
         return uri.Query.Length > 0 || uri.Fragment.Length > 0 ? $"'{text}' must not contain a query or a fragment" : null;

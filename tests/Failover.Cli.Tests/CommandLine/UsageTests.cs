@@ -15,6 +15,8 @@ public sealed class UsageTests
     [InlineData("status --output xml", "--output: 'xml' is not valid; use table or json.")]
     [InlineData("status --server n1", "--server: 'n1' is not an http or https URL")]
     [InlineData("status --server http://alice:secret@n1", "must not contain a user name or password")]
+    [InlineData("status --server http://alice:se/cret@n1", "--server: a URL must not contain a user name or password")]
+    [InlineData("status --server alice:secret@n1:8080", "--server: a URL must not contain a user name or password")]
     [InlineData("elections ..", "<name>: '..' is not a valid name")]
     [InlineData("elections a/b", "<name>: 'a/b' is not a valid name")]
     [InlineData("approve dispatcher --request 7", "--request and --revision must be used together")]

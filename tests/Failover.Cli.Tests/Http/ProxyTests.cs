@@ -23,18 +23,20 @@ public sealed class ProxyTests : ProcessTests
     [Theory]
     [InlineData(403, "1m", 1)]
     [InlineData(503, "8s", 3)]
-    public async Task A_proxy_that_responds_instead_of_the_member_is_named(int status, string timeout, int expected)
+    public async Task A_proxy_that_responds_instead_of_the_member_is_named_without_its_password(int status, string timeout, int expected)
     {
         await using var proxy = await FakeMember.StartAsync();
         proxy.Always("GET status", Reply.Text(Denied, "text/html", status));
+        var withPassword = proxy.Url.Replace("://", "://ann:s3cret@", StringComparison.Ordinal);
 
         // The only connection goes to this test's proxy, and no name is resolved.
         var (exitCode, output) = await ToolProcess.RunAsync(
-            ["status", "--timeout", timeout], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
+            ["status", "--timeout", timeout], ("http_proxy", withPassword), ("FAILOVER_SERVERS", "http://n1.example:8080"));
 
         Assert.True(exitCode == expected, output);
         Assert.Contains($"from the proxy {proxy.Url}", output, StringComparison.Ordinal);
         Assert.Contains("add n1.example to the variable NO_PROXY", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("s3cret", output, StringComparison.Ordinal);
         Assert.DoesNotContain("majority", output, StringComparison.Ordinal);
     }
 }
