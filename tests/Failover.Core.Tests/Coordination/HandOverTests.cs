@@ -233,6 +233,21 @@ public sealed class HandOverTests
     public void A_late_target_that_is_unhealthy_is_not_awaited() =>
         AssertAborted(AwaitingB(new Command.SetFitness(Id("b"), "disk")).Until(500), "b can no longer be promoted");
 
+    [Fact]
+    public void A_late_target_is_not_awaited_under_the_automatic_policy()
+    {
+        var coordinator = CoordinatorHarness.Settled(
+            LedByA(PromotionPolicy.Automatic).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))));
+        coordinator.LoseConnections("b");
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
+        coordinator.CommitAll();
+
+        coordinator.Until(500);
+
+        Assert.NotNull(coordinator.Log.State.SessionOf("b"));
+        Assert.Equal((2L, Id("a")), (coordinator.Log.Election.Term, coordinator.Log.Election.Leader));
+    }
+
     private static string? TargetOf(CoordinatorHarness coordinator) => coordinator.Log.Election.HandOver?.Target;
 
     private static void AssertAborted(CoordinatorHarness coordinator, string reason)

@@ -13,6 +13,7 @@ public sealed class SecondClusterTests : IAsyncDisposable
 
     private readonly HistoryCluster _cluster;
     private bool _usesJoin;
+    private Action<FailoverOptions>? _changeAddress;
 
     public SecondClusterTests() => _cluster = new HistoryCluster(1, options =>
     {
@@ -20,6 +21,8 @@ public sealed class SecondClusterTests : IAsyncDisposable
         {
             _cluster!.Members.ConfigureNewMember(options, Others);
         }
+
+        _changeAddress?.Invoke(options);
     });
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
@@ -159,6 +162,38 @@ public sealed class SecondClusterTests : IAsyncDisposable
             () => "n1 still has a session in the other cluster");
 
         _cluster.Members.Network.Heal();
+
+        await AssertIgnoresOtherClusterAsync();
+    }
+
+    /// <summary>A new cluster reuses the name of n1 and the address of n3, at which n2 finds it.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_voter_of_the_same_name_is_not_stopped_unless_the_recorded_address_leads_to_it(bool leadsToOtherProcess)
+    {
+        var network = _cluster.Members.Network;
+        await GrowAsync();
+        await LoseDiskAsync();
+        if (leadsToOtherProcess)
+        {
+            _changeAddress = options =>
+            {
+                options.Join.Clear();
+                _cluster.Members.ConfigureNewMember(options, Others);
+                options.ListenAddress = network.AddressOf("n1").ToString();
+            };
+            await _cluster.Members.StartAsync("n4");
+            await _cluster.Members.WaitUntilAsync(() => _cluster.Operations("n4").Status.HasSession, () => "n4 has not joined");
+        }
+
+        await _cluster.Members.WaitUntilAsync(
+            () => _cluster.Operations("n2").Status.Members.Any(member => member is { Name: "n1", Session: null }),
+            () => "n1 still has a session in the other cluster");
+        await _cluster.CrashAsync("n3");
+
+        _changeAddress = options => options.Members["n1"] = network.AddressOf("n3").ToString()!;
+        await _cluster.Members.StartAsync("n1");
 
         await AssertIgnoresOtherClusterAsync();
     }
