@@ -78,7 +78,7 @@ internal sealed class CatchUp(
             return null;
         }
 
-        // Judged again here, because a member of release 0.1 states no history in its handshake.
+        // The handshake accepts a state request from another history, so the state itself must be judged.
         switch (history.Judge(state.History, peer))
         {
             case HistoryVerdict.Compatible:
