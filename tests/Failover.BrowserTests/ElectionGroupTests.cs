@@ -102,6 +102,7 @@ public sealed class ElectionGroupTests(Chromium chromium)
             ["cus_NffrFeUfNV2Hib"] = "tenant[\"cus_NffrFeUfNV2Hib\"]",
             ["01ARZ3NDEKTSV4RRFFQ69G5FAV"] = "tenant[\"01ARZ3NDEKTSV4RRFFQ69G5FAV\"]",
             ["6f9619ff-8b86-d011-b42d-00c04fc964ff"] = "tenant~6f9619ff-8b86-d011-b42d-00c04fc964ff",
+            ["Acme, Inc."] = "tenant[\"Acme, Inc.\"]",
             ["*"] = "tenant[\"*\"]",
             ["<img src=x> 東京"] = "tenant[\"<img src=x> 東京\"]",
             ["a\n\u001b\u202e\u00a0\"$\\"] = "tenant[\"a\\u{0a}\\u{1b}\\u{202e}\\u{a0}\\u{22}\\u{24}\\\\\"]",
@@ -134,6 +135,14 @@ public sealed class ElectionGroupTests(Chromium chromium)
             await view.ShowOnAsync(width, 800, ColorScheme.Light);
             await view.ScreenshotAsync($"group-keys-{width}");
             Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+        }
+
+        foreach (var search in (string[])["Acme, Inc.", shown["Acme, Inc."]])
+        {
+            await view.Page.Locator("#election-filter").FillAsync(search);
+            await Expect(page.Rows.Locator(".disclosure")).ToHaveTextAsync([shown["Acme, Inc."]]);
+            await view.Page.Locator("#election-filter").FillAsync("tenant~acme, tenant~6f*");
+            await Expect(page.Rows).ToHaveCountAsync(2);
         }
 
         await view.Page.Locator("#election-filter").FillAsync("cus_Nffr");

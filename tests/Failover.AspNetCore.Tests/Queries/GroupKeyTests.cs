@@ -10,7 +10,10 @@ public sealed class GroupKeyTests
 {
     private const string LongKey = "A KEY THAT IS TOO LONG TO BE STORED IN A NAME";
 
-    private static readonly string[] Keys = ["acme", "Acme", "cus_NffrFeUfNV2Hib", "*", "a/b c", LongKey];
+    private const string LongList = "ONE KEY, WHICH HAS COMMAS,  AND IS TOO LONG TO BE STORED";
+
+    private static readonly string[] Keys =
+        ["acme", "Acme", "cus_NffrFeUfNV2Hib", "*", "a/b c", LongKey, "Globex, Inc.", "Orders, Ltd.", LongList];
 
     [Theory]
     [InlineData("acme", 1)]
@@ -72,6 +75,12 @@ public sealed class GroupKeyTests
     [InlineData(LongKey, LongKey)]
     [InlineData("tenant~Acme", "Acme")]
     [InlineData("tenant~ACME")]
+    [InlineData("Globex, Inc.", "Globex, Inc.")]
+    [InlineData("globex,", "Globex, Inc.")]
+    [InlineData("tenant[\"Globex, Inc.\"]", "Globex, Inc.")]
+    [InlineData("tenant~Globex, Inc.", "Globex, Inc.")]
+    [InlineData(LongList, LongList)]
+    [InlineData("tenant~acme, tenant~_41cme", "acme", "Acme")]
     public async Task The_search_finds_keys(string text, params string[] keys)
     {
         await using var host = await StartAsync();
@@ -79,6 +88,16 @@ public sealed class GroupKeyTests
         var found = await NamesAsync(host, $"overview/selection?name={Uri.EscapeDataString(text)}", OperatorHost.Operator);
 
         Assert.Equal(keys.Select(NameOf), found);
+    }
+
+    [Fact]
+    public async Task A_key_with_a_comma_is_found_although_a_part_of_it_names_an_election()
+    {
+        await using var host = await StartAsync();
+
+        var found = await NamesAsync(host, "overview/selection?name=Orders,%20Ltd.", OperatorHost.Operator);
+
+        Assert.Equal(["orders", NameOf("Orders, Ltd.")], found);
     }
 
     [Fact]
