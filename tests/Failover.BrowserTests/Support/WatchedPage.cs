@@ -68,6 +68,17 @@ public sealed class WatchedPage : IAsyncDisposable
         }
     }
 
+    /// <summary>Checks the dashboard at 360 pixels in both themes, and saves a screenshot of each.</summary>
+    public async Task CheckOnPhoneAsync(string name, bool fullPage = false)
+    {
+        foreach (var scheme in (ColorScheme[])[ColorScheme.Light, ColorScheme.Dark])
+        {
+            await ShowOnAsync(360, 800, scheme);
+            await ScreenshotAsync($"{name}-360-{scheme}", fullPage);
+            Assert.Empty(await PageCheck.ProblemsAsync(Page));
+        }
+    }
+
     /// <summary>
     /// Asserts that no exception was thrown and no injected script ran. Console errors are allowed, because a lost member causes them.
     /// </summary>

@@ -38,6 +38,9 @@ export async function readOverview(query, last = null, timeout = READ_PATIENCE_M
 /** Reads the rows of all elections that match a selector. */
 export const readSelection = selector => read(`overview/selection?${parametersOf(selector)}`, SELECTION_TIMEOUT_MS);
 
+/** Reads the status of the paused elections. */
+export const readPaused = async () => (await read('status?state=paused&history=0', SELECTION_TIMEOUT_MS)).elections;
+
 // With a name, `member` has the same meaning as in the CLI and the bulk endpoints.
 const parametersOf = query => new URLSearchParams(Object.entries({ ...query, name: query.name?.trim() || '*' }).filter(([, value]) => value));
 

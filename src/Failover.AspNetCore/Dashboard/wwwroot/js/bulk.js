@@ -6,6 +6,7 @@ import { commands, FINALITY, forbiddenPromotion, lastCandidate } from './command
 import { controlsOf, formButtons, headlineOf, onDryRunOutdated, show } from './dialog.js';
 import { candidateChoice, choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
+import { describePause, isPausedAgain, withPauses } from './pauses.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
 import { toast } from './toasts.js';
@@ -43,11 +44,12 @@ const VERBS = {
     done: 'paused', text: commands.pause.text(),
     applies: row => !row.isPaused, fields: commands.pause.fields, body: commands.pause.body,
   },
-  'resume': { done: 'resumed', text: commands.resume.text(), applies: row => row.isPaused, fields: commands.resume.fields },
+  'resume': { done: 'resumed', text: commands.resume.text(), applies: row => row.isPaused, fields: () => [reason(false)] },
   'policy': {
     done: 'updated', title: 'Set the policy of', text: 'Replaces the entire policy of each election. The fields start with the policy of the first.',
     applies: () => true, pin: row => ({ policyRevision: row.policyRevision }),
-    fields: rows => [...policyFields(rows[0].policy, rows.map(row => row.policy)), reason(true)], body: form => ({ policy: policyFrom(form) }),
+    fields: rows => [...policyFields(rows[0].policy, rows.map(row => row.policy)), reason(true)],
+    body: (form, first) => ({ policy: policyFrom(form, first.policy) }),
   },
   'drill': {
     done: 'drilled', title: 'Run a drill for', text: 'Each leader hands its leadership over and takes it back. Both vacancies are real.', ...withSuccessor,
@@ -96,7 +98,7 @@ export function chooseCommand(title, rows, run) {
 /** Opens the dialog that lists the rows to which a command applies. `onSent` is called once the cluster has processed it. */
 export async function confirmCommand(verb, allRows, members = [], onSent = () => {}) {
   const { title = commands[verb].go, noun = 'election', text, fields = () => [reason(true)] } = VERBS[verb];
-  const rows = rowsFor(verb, allRows);
+  const rows = rowsFor(verb, verb === 'resume' ? await withPauses(allRows) : allRows);
   if (rows.length === 0) {
     toast('bad', 'Nothing was done', 'The elections have changed, or you may not operate them.');
     return;
@@ -142,9 +144,10 @@ function reasonsOf(rows) {
     omitted > 0 ? h('p', null, `… and ${count(omitted, 'more reason')}. Each election’s details show its reason.`) : null);
 }
 
-const stateOf = ({ leader, term, vacancy, request, isPaused }) => [
+const stateOf = ({ leader, term, vacancy, request, isPaused, pause }) => [
   leader ? [bdi(leader), ` leads in term ${term}`] : bdi(vacancy),
   isPaused ? '; paused' : null,
+  pause ? [' ', describePause(pause)] : null,
   request?.candidate ? ['; promote ', h('strong', null, bdi(request.candidate))] : null,
   request?.approvalsNeeded > 1 ? ['; ', h('strong', null, `${request.approvals} of ${request.approvalsNeeded} approvals`)] : null,
   request?.approvedBy?.length > 0 ? [', by ', bdi(request.approvedBy.join(' and '))] : null,
@@ -159,6 +162,15 @@ const cautionOf = (verb, row) => {
 const send = (verb, items, body) =>
   act(`bulk/${verb}`, { ...body, expected: items.map(({ row }) => ({ election: row.name, ...VERBS[verb].pin?.(row) })) });
 
+/** Resumes the elections whose pause is still the listed one, and reports the others as changed. */
+async function resumeListed(verb, items, body) {
+  const now = await withPauses(items.map(item => item.row));
+  const changed = new Set(items.filter((item, index) => isPausedAgain(item.row, now[index])));
+  const listed = items.filter(item => !changed.has(item));
+  const { results } = listed.length > 0 ? await send(verb, listed, body) : { results: [] };
+  return { results: [...results, ...[...changed].map(({ row }) => ({ election: row.name, outcome: 'Stale' }))] };
+}
+
 // Only the cluster can tell whether a removal starts a new data format, and that warning must precede the confirmation.
 async function showPreview(verb, items, preview, confirm) {
   confirm.disabled = true;
@@ -171,7 +183,7 @@ async function submit(verb, items, form, button, onSent) {
   const { done, noun = 'election', body: bodyOf } = VERBS[verb];
   const values = new FormData(form);
   const why = oneLine(values.get('reason'));
-  const body = { ...bodyOf?.(values), ...(why ? { reason: why } : {}), dryRun: button?.value === 'try' };
+  const body = { ...bodyOf?.(values, items[0].row), ...(why ? { reason: why } : {}), dryRun: button?.value === 'try' };
   const [dialog, answer, controls] = [form.closest('dialog'), form.querySelector('.answer'), controlsOf(form)];
   const isShown = () => dialog.open && form.isConnected;
   const open = items.filter(item => !item.isDone);
@@ -184,7 +196,7 @@ async function submit(verb, items, form, button, onSent) {
   let problem;
   let note = pending.length < open.length ? `${body.target} already leads ${figure(open.length - pending.length)} more.` : '';
   try {
-    const response = pending.length > 0 ? await send(verb, pending, body) : { results: [] };
+    const response = pending.length > 0 ? await (verb === 'resume' ? resumeListed : send)(verb, pending, body) : { results: [] };
     const outcome = body.dryRun ? `would be ${done}` : done;
     const accepted = showResults(pending, response.results, outcome);
     headline = `${figure(accepted.length)} of ${count(pending.length, noun)} ${outcome}`;

@@ -8,6 +8,7 @@ import { bdi, h } from './dom.js';
 import { candidateChoice, choice, field, reason, tick } from './fields.js';
 import { displayName } from './keys.js';
 import { needsApproval, rowsOf } from './outlook.js';
+import { describePause, isPausedAgain } from './pauses.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
 import { needsSeveralOperators, rejectionAdvice, rejectionOf } from './rejections.js';
@@ -111,7 +112,7 @@ export const commands = {
   'resume': {
     title: election => ['Resume ', bdi(displayName(election.name))],
     text: () => 'Promotions resume according to the policy.',
-    fields: () => [reason(false)],
+    fields: ({ pause }) => [pause ? h('p', null, 'Paused ', describePause(pause)) : null, reason(false)],
     body: () => ({}),
     go: 'Resume',
   },
@@ -119,7 +120,7 @@ export const commands = {
     title: election => ['Policy of ', bdi(displayName(election.name))],
     text: election => `Replaces the entire current policy (revision ${election.policyRevision}).`,
     fields: election => [...policyFields(election.policy), reason(true)],
-    body: (form, election) => ({ policy: policyFrom(form), expectedRevision: election.policyRevision }),
+    body: (form, election) => ({ policy: policyFrom(form, election.policy), expectedRevision: election.policyRevision }),
     go: 'Set policy',
   },
   'drill': {
@@ -221,6 +222,12 @@ export function changedSince(verb, shown, now) {
   }
   if (verb === 'policy') {
     return now.policyRevision === shown.policyRevision ? null : `The policy has changed: it is now at revision ${now.policyRevision}. Close this dialog and review it.`;
+  }
+  if (verb === 'resume' && isPausedAgain(shown, now)) {
+    return [h('strong', null, 'Resuming now would lift a newer pause.'), ' The election was paused again ', describePause(now.pause)];
+  }
+  if (verb === 'resume' && !now.pause) {
+    return 'The election is no longer paused.';
   }
   return shown.term !== now.term || shown.leader?.member !== now.leader?.member
     ? `The election has changed: ${now.leader ? `${now.leader.member} leads in term ${now.term}` : 'it has no leader'}.`

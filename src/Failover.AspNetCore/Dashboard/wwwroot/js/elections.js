@@ -3,7 +3,9 @@
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
 import { displayName } from './keys.js';
+import { describePause } from './pauses.js';
 import { forElection } from './permissions.js';
+import { effectiveSettings } from './policy.js';
 import { rejectionOf } from './rejections.js';
 import { requestCard, vacancyCard } from './requests.js';
 import { timeline } from './times.js';
@@ -43,7 +45,7 @@ const notes = ({ name, policy, isPolicySetByOperator, configuredPolicy, pause, h
   isPolicySetByOperator && [h('strong', null, 'An operator has overridden the configured policy'),
     configuredPolicy ? [', ', bdi(configuredPolicy.name), settingsOf(configuredPolicy)] : null,
     '. To restore it, run ', h('code', null, `failover policy reset ${name} --reason TEXT`), '.'],
-  pause && ['Paused by ', bdi(pause.by.actor), pause.durationMs ? ` for ${duration(pause.durationMs)}` : ' until resumed', ': ', bdi(pause.by.reason)],
+  pause && ['Paused ', describePause(pause)],
   handOver && [handOver.isResignation ? 'Resignation of ' : 'Handover from ', bdi(handOver.from),
     handOver.isResignation ? null : [' to ', handOver.target ? bdi(handOver.target) : 'the best candidate'], ', requested by ', bdi(handOver.by.actor), '.'],
   ...quarantined.map(quarantine => [bdi(quarantine.member), ` is quarantined for ${duration(quarantine.durationMs)}: ${causeOf(quarantine.cause)}.`]),
@@ -69,7 +71,8 @@ function commandsOf({ name, leader, pause, partition }, isOff) {
 
 const time = at => h('time', { datetime: at, title: at }, timeOf(at));
 
-export function settingsOf(policy) {
+export function settingsOf(whole) {
+  const policy = effectiveSettings(whole);
   const settings = [
     policy.approvals > 1 ? `${policy.approvals} operators` : null,
     policy.automaticHandover ? 'planned handovers need no approval' : null,

@@ -4,7 +4,33 @@ import { h } from './dom.js';
 import { choice, field, number, tick } from './fields.js';
 import { policyOf } from './words.js';
 
-const NAMES = ['automatic', 'operator-approved', 'automatic-within-limits'];
+const REQUEST_SETTINGS = ['approvals', 'requestTimeoutMs', 'onRequestTimeout'];
+const APPROVAL_SETTINGS = [...REQUEST_SETTINGS, 'approveFirstLeader', 'approveReturn', 'automaticHandover'];
+const BUILT_IN_SETTINGS = new Map([
+  ['automatic', []],
+  ['operator-approved', APPROVAL_SETTINGS],
+  ['automatic-within-limits', [...APPROVAL_SETTINGS, 'mostPromotions', 'windowMs', 'withinLabel']],
+]);
+const NAMES = [...BUILT_IN_SETTINGS.keys()];
+
+// A custom policy decides by itself when approval is needed.
+const settingsUsedBy = name => BUILT_IN_SETTINGS.get(name) ?? REQUEST_SETTINGS;
+
+/** The settings of a policy that have an effect under its name. */
+export const effectiveSettings = policy => Object.fromEntries(settingsUsedBy(policy.name).map(setting => [setting, policy[setting]]));
+
+/** Shows a fieldset only while the chosen policy uses a setting. It is otherwise also disabled, which exempts it from validation. */
+function shownIfUsed(name, setting, fieldset) {
+  const refresh = () => {
+    fieldset.hidden = !settingsUsedBy(name.value).includes(setting);
+    fieldset.disabled = fieldset.hidden;
+  };
+  name.addEventListener('change', refresh);
+  refresh();
+  return fieldset;
+}
+
+const plainFieldset = (...fields) => h('fieldset', { class: 'plain', role: 'none' }, fields);
 
 const approvalsOf = ({ name, approvals }) => (name === 'automatic' ? 0 : approvals);
 
@@ -32,26 +58,28 @@ export function policyFields(policy, replaced = [policy]) {
   const approvalsInput = number('approvals', policy.approvals, 1, 5);
   return [
     field('Policy', nameInput, ['Overrides the members’ settings, also in later deployments, until you run ', h('code', null, 'failover policy reset'), '.']),
-    h('div', { class: 'columns tight' },
+    shownIfUsed(nameInput, 'approvals', plainFieldset(h('div', { class: 'columns tight' },
       field('Required approvals', approvalsInput),
-      field('Request timeout (seconds)', number('requestTimeout', policy.requestTimeoutMs && policy.requestTimeoutMs / 1000, 1, 604_800), 'Leave empty for no timeout.')),
+      field('Request timeout (seconds)', number('requestTimeout', policy.requestTimeoutMs && policy.requestTimeoutMs / 1000, 1, 604_800), 'Leave empty for no timeout.')))),
     fewerApprovalsWarning(nameInput, approvalsInput, replaced),
-    field('On timeout', choice('onRequestTimeout', [['Escalate', 'Keep the request open and raise an alert'], ['Withdraw', 'Withdraw the request'], ['Promote', 'Promote its candidate']], policy.onRequestTimeout)),
-    tick('approveFirstLeader', 'The first leader requires approval', policy.approveFirstLeader),
-    tick('approveReturn', 'A returning leader requires approval', policy.approveReturn),
-    tick('automaticHandover', 'A planned stop or a drain hands over without approval', policy.automaticHandover),
-    h('fieldset', null, h('legend', null, 'Limits for automatic-within-limits'),
+    shownIfUsed(nameInput, 'onRequestTimeout', plainFieldset(
+      field('On timeout', choice('onRequestTimeout', [['Escalate', 'Keep the request open and raise an alert'], ['Withdraw', 'Withdraw the request'], ['Promote', 'Promote its candidate']], policy.onRequestTimeout)))),
+    shownIfUsed(nameInput, 'approveFirstLeader', plainFieldset(
+      tick('approveFirstLeader', 'The first leader requires approval', policy.approveFirstLeader),
+      tick('approveReturn', 'A returning leader requires approval', policy.approveReturn),
+      tick('automaticHandover', 'A planned stop or a drain hands over without approval', policy.automaticHandover))),
+    shownIfUsed(nameInput, 'mostPromotions', h('fieldset', null, h('legend', null, 'Limits'),
       h('div', { class: 'columns tight' },
         field('Maximum automatic promotions', number('mostPromotions', policy.mostPromotions, 1, 30), 'Leave empty for no limit.'),
         field('Time window (seconds)', number('window', policy.windowMs / 1000, 1, 604_800))),
-      field('Label that must match the old leader’s', h('input', { type: 'text', name: 'withinLabel', value: policy.withinLabel ?? '', maxlength: 100, autocomplete: 'off' }), 'For example zone. Leave empty for no limit.')),
+      field('Label that must match the old leader’s', h('input', { type: 'text', name: 'withinLabel', value: policy.withinLabel ?? '', maxlength: 100, autocomplete: 'off' }), 'For example zone. Leave empty for no limit.'))),
   ];
 }
 
-/** The whole policy, as the fields have it. */
-export function policyFrom(form) {
+/** The whole policy. The settings whose fields are hidden keep the values that they have in `current`. */
+export function policyFrom(form, current) {
   const whole = name => (form.get(name) === '' ? null : Number(form.get(name)));
-  return {
+  const entered = {
     name: form.get('name'),
     approvals: whole('approvals') ?? 1,
     requestTimeoutMs: whole('requestTimeout') === null ? null : whole('requestTimeout') * 1000,
@@ -63,4 +91,5 @@ export function policyFrom(form) {
     windowMs: (whole('window') ?? 600) * 1000,
     withinLabel: form.get('withinLabel') || null,
   };
+  return { ...current, name: entered.name, ...effectiveSettings(entered) };
 }
