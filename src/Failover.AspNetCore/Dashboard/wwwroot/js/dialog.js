@@ -5,7 +5,7 @@ import { act, read } from './api.js';
 import { candidateTable, markFormerCandidates } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
 import { displayName } from './keys.js';
-import { leftVacant, outlook } from './outlook.js';
+import { leftByDrain, leftVacant, outlook, stillLeads, successorNote } from './outlook.js';
 import { toast } from './toasts.js';
 import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
 
@@ -24,7 +24,7 @@ export async function ask(verb, subject, status) {
   const form = h('form', { autocomplete: 'off' }, command.fields(subject, status, rows), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
   form.addEventListener('submit', event => {
     event.preventDefault();
-    send({ verb, subject, released }, form, answer, event.submitter);
+    send({ verb, subject, rows }, form, answer, event.submitter);
   });
   onDryRunOutdated(form, () => update(answer));
   show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released, verb === 'drain'), preview ?? [], form]);
@@ -82,7 +82,7 @@ export function tellDialog(status) {
   }
 }
 
-async function send({ verb, subject, released }, form, answer, button) {
+async function send({ verb, subject, rows }, form, answer, button) {
   const isTrial = button?.value === 'try';
   const values = new FormData(form);
   const reason = oneLine(values.get('reason') ?? '');
@@ -104,7 +104,7 @@ async function send({ verb, subject, released }, form, answer, button) {
       if (isShown()) {
         dialog.close();
       }
-      await tell(verb, result, released);
+      await (verb === 'drain' ? tellDrain(subject.name, result, rows) : tell(verb, result, rows));
     }
   } catch (error) {
     // An approved drain can fail after it has moved leaderships, so "Nothing was done" would be wrong.
@@ -123,23 +123,45 @@ async function send({ verb, subject, released }, form, answer, button) {
   }
 }
 
-/** A command that did what it should, and left a seat empty, is not told in green. */
-async function tell(verb, result, released) {
-  if ((result.handovers ?? result).isAwaitingApproval) {
-    toast('good', `${commands[verb].go}: your approval is recorded`, sentence(result.message));
+async function tell(verb, result, [released]) {
+  const detail = sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result);
+  showResult(verb, result, released?.leader ? await leftVacant(released) : [], detail);
+}
+
+/** An operator stops the host after a green result, so it requires that the member leads nothing. */
+async function tellDrain(member, result, before) {
+  const left = await leftByDrain(member, before, isPending(result));
+  if (left === null) {
+    toast('bad', `${doneOf('drain', result)}, but the elections of ${member} could not be read`, 'Do not stop it until it leads nothing.');
     return;
   }
-  const vacant = await leftVacant(released);
+  const led = left.filter(row => row.leader);
+
+  // The message of a plain drain describes the state after the release. That of an approved one reports its handovers.
+  const detail = led.length === 0 ? [sentence(result.message)]
+    : ['Do not stop it yet.', isPending(result) ? null : successorNote(led), result.handovers ? sentence(result.message) : null];
+  showResult('drain', result, left, detail.filter(Boolean).join(' '));
+}
+
+const isPending = result => (result.handovers ?? result).isAwaitingApproval;
+
+const doneOf = (verb, result) => `${commands[verb].go}: ${isPending(result) ? 'your approval is recorded' : 'done'}`;
+
+/** The result of a command is green only if it has `left` no election vacant or with its old leader. */
+function showResult(verb, result, left, detail) {
+  const [led, vacant] = [left.filter(row => row.leader), left.filter(row => !row.leader)];
+  const problems = [
+    led.length > 0 ? stillLeads(led) : null,
+    vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : null,
+    vacant.length > 1 ? `${count(vacant.length, 'election')} have no leader` : null,
+  ].filter(Boolean).join(', and ');
   const requested = vacant.filter(row => row.request && !row.isPaused);
-  const problem = vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : `${count(vacant.length, 'election')} have no leader`;
   const actions = requested.length > 1
     ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests' }, 'Show the requests')]
     : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`));
 
-  // The toast would outlast the vacancy, which the page shows for as long as it lasts.
-  toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, but ${problem}` : ''}`,
-    sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result),
-    { actions, expires: true });
+  // The toast would outlast the problem, which the page shows for as long as it lasts.
+  toast(problems ? 'bad' : 'good', `${doneOf(verb, result)}${problems ? `, but ${problems}` : ''}`, detail, { actions, expires: true });
 }
 
 const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');

@@ -3,6 +3,7 @@
 import { h, bdi } from './dom.js';
 import { readSelection } from './api.js';
 import { displayName } from './keys.js';
+import { effectiveSettings } from './policy.js';
 import { count } from './words.js';
 
 const TIMEOUT_MS = 5000;
@@ -12,8 +13,11 @@ const MAX_SHOWN = 4;
 /** The rows of the elections that a member leads or led last, optionally only one. */
 export const rowsOf = async (member, name = '') => (await readSelection({ member, name })).filter(row => !name || row.name === name);
 
-/** Whether a row's policy may require approval of the next leader. */
-export const needsApproval = ({ policy }, isDrain) => policy.name !== 'automatic' && !(isDrain && policy.automaticHandover);
+/** Whether a row's policy may require approval of the next leader. A limit on the label also applies to an automatic handover. */
+export function needsApproval({ policy }, isDrain) {
+  const { automaticHandover, withinLabel } = effectiveSettings(policy);
+  return policy.name !== 'automatic' && !(isDrain && automaticHandover && !withinLabel);
+}
 
 /** For the elections that are released: which will have no leader, and how to avoid that. Warnings come first. */
 export function outlook(released, isDrain) {
@@ -51,15 +55,44 @@ function problemOf({ name, policy, isPaused, standbys }, isDrain) {
   ];
 }
 
-/** Waits a little until it is known what became of them; gives those that nobody leads. */
-export async function leftVacant(released) {
-  const until = performance.now() + TIMEOUT_MS;
-  const terms = new Map(released.map(row => [row.name, row.term]));
-  let left = released;
-  while (left.some(row => !row.request) && performance.now() < until) {
+/** Reads rows until each has a request, or the time is over. Returns the last rows that were read, or null if every read failed. */
+async function poll(readRows, timeout = TIMEOUT_MS) {
+  const until = performance.now() + timeout;
+  let rows = null;
+  do {
     await new Promise(resolve => setTimeout(resolve, POLL_MS));
-    const rows = await rowsOf(released[0].leader, released.length === 1 ? released[0].name : '').catch(() => left);
-    left = rows.filter(row => terms.get(row.name) === row.term);
+    rows = await readRows().catch(() => null) ?? rows;
+  } while (!rows?.every(row => row.request) && performance.now() < until);
+  return rows;
+}
+
+/** Waits briefly for the successor of a leader that has resigned. Returns the election's row if it has none. */
+export async function leftVacant({ name, leader, term }) {
+  const rows = await poll(async () => (await rowsOf(leader, name)).filter(row => row.term === term));
+  return (rows ?? []).filter(row => !row.leader);
+}
+
+/**
+ * Returns the rows that a drained member still leads or has left vacant, or null if they cannot be read. It may have become a leader after
+ * the rows `before` were read. A drain that awaits another operator has released nothing, so there is nothing to wait for.
+ */
+export function leftByDrain(member, before, isPending) {
+  const earlierVacancies = new Map(before.filter(row => !row.leader).map(row => [row.name, row.term]));
+  return poll(async () => (await rowsOf(member)).filter(row => earlierVacancies.get(row.name) !== row.term), isPending ? 0 : TIMEOUT_MS);
+}
+
+/** Names the elections that a member still leads. */
+export function stillLeads(led) {
+  const names = led.slice(0, MAX_SHOWN).map(row => displayName(row.name)).join(', ');
+  return `${led[0].leader} still leads ${names}${led.length > MAX_SHOWN ? ` and ${count(led.length - MAX_SHOWN, 'more election')}` : ''}`;
+}
+
+/** Whether the successors of a drained member need approval, as a sentence; null if none does. */
+export function successorNote(led) {
+  const awaiting = led.filter(row => needsApproval(row, true));
+  if (awaiting.length === 0) {
+    return null;
   }
-  return left.filter(row => !row.leader);
+  const verb = awaiting.every(row => row.policy.name === 'operator-approved') ? 'will' : 'may';
+  return `Its successor ${verb} need approval${led.length > 1 ? ` in ${count(awaiting.length, 'election')}` : ''}.`;
 }
