@@ -73,7 +73,7 @@ internal static class AuditView
         What(record),
         record.Election is null ? "" : $" {ElectionNames.Display(record.Election)}",
         record.Term == 0 ? "" : $", term {Words.Number(record.Term)}",
-        record.Member is null && record.From is null ? "" : $": {Member(record)}",
+        Member(record) is "-" ? "" : $": {Member(record)}",
     ];
 
     private static Piece What(AuditRecord record) =>
@@ -81,6 +81,8 @@ internal static class AuditView
 
     private static string Member(AuditRecord record) => (record.From, record.Member) switch
     {
+        // The record of an approval has the request's proposal, although the operator may have approved another member.
+        (_, var proposed) when record.Verb == AuditVerbs.RequestApproved => proposed is null ? "-" : $"{proposed} (proposed)",
         (null, null) => "-",
         (null, { } member) => member,
         ({ } from, null) => $"{from} ->",

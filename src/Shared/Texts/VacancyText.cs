@@ -15,7 +15,7 @@ internal static class VacancyText
         VacancyCause.ServiceFailed => "leader service failed",
         VacancyCause.SessionReplaced => "leader rejoined",
         VacancyCause.Goodbye => "leader shut down",
-        VacancyCause.Operator => "removed by an operator",
+        VacancyCause.Operator => "leadership ended by an operator",
         _ => cause.ToString(),
     };
 

@@ -26,6 +26,20 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
+    public async Task An_approval_labels_its_member_as_proposed()
+    {
+        var cluster = new FakeCluster(records: 3);
+        cluster.Append("request-approved");
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("audit", "list", "--limit", "1"));
+
+        Assert.Contains("n2#3 (proposed)", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("->", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Lists_a_page_with_the_command_for_the_next()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster(records: 30));

@@ -48,7 +48,7 @@ public sealed class DisplayTextTests
     [InlineData("the member shut down")]
     [InlineData("its process has exited")]
     public void The_end_of_a_deposed_leaders_session_is_recognized_in_the_wording_of_any_release(string reason) =>
-        Assert.Equal("removed by an operator", DisplayText.Vacancy(VacancyCause.Operator, reason));
+        Assert.Equal("leadership ended by an operator", DisplayText.Vacancy(VacancyCause.Operator, reason));
 
     [Fact]
     public void An_operators_reason_is_not_reworded()
@@ -72,7 +72,7 @@ public sealed class DisplayTextTests
         var log = ThreeCandidates().Lead("a").Apply(new Command.Depose(Id("a"), "e", By("k")), new Command.OpenSession(Session("a", 2)));
 
         var vacated = log.State.Audit.Records.Last(record => record.Verb == "vacated");
-        Assert.Equal(("a#2 opened", "removed by an operator"), (vacated.Reason, DisplayText.Explanation(vacated)));
+        Assert.Equal(("a#2 opened", "leadership ended by an operator"), (vacated.Reason, DisplayText.Explanation(vacated)));
     }
 
     [Fact]

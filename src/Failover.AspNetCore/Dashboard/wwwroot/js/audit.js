@@ -98,11 +98,20 @@ const row = ({ record, action, explanation, isRejection }) => h('tr', { 'data-ke
 // A record names a session as member#number.
 const memberOf = id => id?.split('#')[0];
 
-function about(record) {
+function membersOf(record) {
   const [from, member] = [memberOf(record.from), memberOf(record.member)];
+
+  // The record of an approval has the request's proposal, although the operator may have approved another member.
+  if (record.verb === 'request-approved') {
+    return `${member} (proposed)`;
+  }
+  return from && from !== member ? `${from} → ${member}` : member;
+}
+
+function about(record) {
   return joined([
     record.election ? bdi(displayName(record.election)) : null,
-    member ? h('bdi', { title: record.member }, from && from !== member ? `${from} → ${member}` : member) : null,
+    record.member ? h('bdi', { title: record.member }, membersOf(record)) : null,
     !record.election && record.member?.includes('#') ? `session ${record.member.split('#')[1]}` : null,
     record.term > 0 ? `term ${record.term}` : null,
     record.request > 0 ? `request ${record.request}${record.revision > 0 ? `, revision ${record.revision}` : ''}` : null,

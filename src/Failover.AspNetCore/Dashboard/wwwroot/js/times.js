@@ -2,7 +2,7 @@
 
 import { h, s } from './dom.js';
 import { displayName } from './keys.js';
-import { causeOf, count, duration, timeOf } from './words.js';
+import { causeOf, count, duration, isDetectionUnknown, timeOf } from './words.js';
 
 const MIN_SPAN = 0.4;
 const MIN_VACANCY_PX = 4;
@@ -65,19 +65,26 @@ function layOut(election, times) {
 }
 
 /** Leaderships and vacancies in order; the last one has no end. */
-function spansOf({ history, leader, since, cause }) {
+function spansOf(election) {
+  const { history, leader, since, detectionMs } = election;
+  const vacantSince = Date.parse(since) - (detectionMs ?? 0);
   const spans = history.flatMap((record, index) => {
     const from = Date.parse(record.at);
     const next = history[index + 1];
-    const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs - (next.detectionMs ?? 0) : leader ? Infinity : Date.parse(since));
-    return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [vacancy(to, Date.parse(next.at), next.cause)] : [])];
+    const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs - (next.detectionMs ?? 0) : leader ? Infinity : vacantSince);
+    return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [vacancy(to, Date.parse(next.at), next)] : [])];
   });
-  return leader ? spans : [...spans, vacancy(Date.parse(since), Infinity, cause)];
+  return leader ? spans : [...spans, vacancy(vacantSince, Infinity, election)];
 }
 
 // A handover that leaves the election waiting for a successor interrupts the work, as a failure does.
-const vacancy = (from, to, cause) =>
-  ({ from, to, why: causeOf(cause), isPlanned: PLANNED_CAUSES.includes(cause) && to - from <= MAX_PLANNED_VACANCY_MS });
+const vacancy = (from, to, record) => ({
+  from,
+  to,
+  why: causeOf(record.cause),
+  isPlanned: PLANNED_CAUSES.includes(record.cause) && to - from <= MAX_PLANNED_VACANCY_MS,
+  isLowerBound: isDetectionUnknown(record),
+});
 
 // The majority was lost at some time between the last contact and the first report, so that interval is unknown.
 const withOutage = (spans, outage) => spans.flatMap(span => {
@@ -105,7 +112,7 @@ function bar(span, x, leaderClass) {
   const width = Math.max(span.why ? 0 : MIN_SPAN, x(span.to) - x(span.from));
   const length = duration(span.to - span.from);
   const title = span.leader ? `${span.leader}, term ${span.term}: from ${timeOf(span.from)} for ${length}`
-    : span.isUnknown ? 'Unknown: the majority was lost during this time' : `No leader for ${length}: ${span.why}`;
+    : span.isUnknown ? 'Unknown: the majority was lost during this time' : `No leader for ${span.isLowerBound ? 'at least ' : ''}${length}: ${span.why}`;
   const rect = s('rect', { class: span.leader ? leaderClass : span.isUnknown ? 'unknown' : 'gap', x: `${Math.min(x(span.from), 100 - width)}%`, width: `${width}%`, height: '100%' },
     s('title', null, title));
   return span.why ? [vacancyMark(span.isPlanned ? 'handover-mark' : 'gap-mark', x(span.from) + width / 2, title), rect] : rect;

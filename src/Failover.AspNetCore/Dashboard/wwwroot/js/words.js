@@ -84,7 +84,7 @@ export function lasting(text) {
 }
 
 export const isDetected = cause => ['CrashConfirmed', 'LeaseExpired', 'SessionReplaced'].includes(cause);
-const isDetectionUnknown = ({ cause, detectionMs }) => isDetected(cause) && detectionMs === undefined;
+export const isDetectionUnknown = ({ cause, detectionMs }) => isDetected(cause) && detectionMs === undefined;
 
 /** The log has no time for a hand-over: release and promotion are one entry. */
 export const vacantBefore = record => (record.vacantMs < 1 && record.cause !== 'FirstElection' && !isDetected(record.cause) ? '–'
