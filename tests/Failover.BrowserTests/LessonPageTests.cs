@@ -13,9 +13,14 @@ namespace Failover.BrowserTests;
 public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Markup = "<img src=x onerror=alert(1)>\"'&<script>alert(2)</script>";
+    private const string Rejections = "The class rejected n2.";
+    private const string EndedEarly = "Surprise: Partition the leader, 42\u00a0s, ended early";
 
     private static readonly (int Width, int Height, ColorScheme Scheme)[] Screens =
         [(1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark), (390, 844, ColorScheme.Light)];
+
+    private static readonly (int Width, int Height, ColorScheme Scheme)[] SmallPhones =
+        [(360, 740, ColorScheme.Light), (360, 740, ColorScheme.Dark)];
 
     private readonly JsonObject _lesson = RecordedLesson.Load();
     private WatchedPage _view = null!;
@@ -100,6 +105,62 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
 
         Assert.True(problems.Count == 0, string.Join('\n', problems));
         _view.AssertClean();
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Rejections_and_a_fault_that_was_ended_early_fit_on_the_projector(int clusters)
+    {
+        var (request, surprise) = (_lesson["tie"]!, _lesson["surprise"]!);
+        request["columns"]![1]!["rejections"] = Rejections;
+        var result = surprise["results"]!.AsArray()[^1]!;
+        result["title"] = EndedEarly;
+        result["modes"]![1]!["verdict"] = new JsonObject { ["isRight"] = true, ["text"] = "Right: due back after 42 s" };
+        result["conclusion"] = "The automatic cluster failed over every time, although a promotion does not fix the network. " +
+            "A limit would hand that case to an operator.";
+        await RecordedLesson.OpenAsync(_view.Page);
+        foreach (var (width, height, scheme) in Screens.Append((1024, 768, ColorScheme.Light)).Concat(SmallPhones))
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+            await CheckAsync(request, "experiment", $"rejected-{width}-{scheme}");
+            Assert.StartsWith(Rejections, await _page.Request.Locator(".votes").InnerTextAsync(), StringComparison.Ordinal);
+            await CheckAsync(surprise, "experiment", $"early-{width}-{scheme}");
+            await CheckAsync(surprise, "results", $"early-results-{width}-{scheme}");
+        }
+
+        async Task CheckAsync(JsonNode snapshot, string tab, string name)
+        {
+            await ShowAsync(clusters == 3 ? RecordedLesson.WithThirdCluster(snapshot) : snapshot);
+            await _view.Page.Locator($"#tabs [data-view={tab}]").ClickAsync();
+            await _view.ScreenshotAsync($"lesson-{clusters}-{name}");
+            Assert.Empty((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
+        }
+    }
+
+    [Fact]
+    public async Task A_phone_names_the_rejected_candidates_during_the_next_request_and_afterwards()
+    {
+        var (request, outcome) = (_lesson["crash request"]!["phone"]!, _lesson["surprise"]!["phone"]!);
+        request["lesson"]!["columns"]![1]!["rejections"] = Rejections;
+        outcome["lesson"]!["title"] = EndedEarly;
+        outcome["lesson"]!["columns"]![1]!["last"]!["rejections"] = Rejections;
+        outcome["own"]!["columns"]![1]!["vote"] = new JsonObject { ["approves"] = false, ["candidate"] = "n2", ["reactionSeconds"] = 2 };
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+        foreach (var (width, height, scheme) in SmallPhones)
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+            foreach (var (name, state) in new[] { ("request", request), ("outcome", outcome) })
+            {
+                await ShowAsync(state);
+
+                Assert.Contains(Rejections, await _view.Page.Locator("main").InnerTextAsync(), StringComparison.Ordinal);
+                Assert.Empty(await _page.LayoutProblemsAsync());
+                await _view.ScreenshotAsync($"lesson-phone-rejected-{name}-{scheme}");
+            }
+        }
+
+        await Expect(_view.Page.Locator("#outcomes")).ToContainTextAsync("You voted to reject n2 after 2.0 s.");
     }
 
     [Fact]

@@ -85,6 +85,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         var choice = _page.Page.Locator(".request.seat");
         await RejectAllAsync(choice);
         await Expect(_page.Page.Locator("#run")).ToBeDisabledAsync();
+        await Expect(choice).ToContainTextAsync(new Regex(@"The class rejected n\d, n\d and n\d\."));
         Assert.Empty(await _page.LayoutProblemsAsync());
         await choice.Locator("button").First.ClickAsync();
         await Expect(HasLeader).ToBeVisibleAsync();
@@ -95,6 +96,27 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await StartOverAsync();
         await Expect(HasLeader).ToBeVisibleAsync();
         _projector.AssertClean();
+    }
+
+    [CiFact]
+    public async Task A_rejection_is_still_shown_after_the_teacher_has_approved_the_next_candidate()
+    {
+        var phone = _phones[0].Page;
+        await _page.RunAsync("kill-leader");
+
+        var rejected = await RejectCandidateAsync();
+
+        await Expect(_page.Request.Locator(".votes")).ToContainTextAsync($"The class rejected {rejected}.");
+        await Expect(phone.Locator("section:not([hidden]) .rejections")).ToHaveTextAsync($"The class rejected {rejected}.");
+        await Expect(_page.Page.Locator("#story")).ToContainTextAsync($"to promote {rejected} was rejected");
+        await ComparisonView.VoteUntilAsync([_phones[1]], "reject", _page.Request.GetByText("1 reject; 2 of 2 needed"));
+        await _page.ApproveUntilAsync(HasLeader);
+        await _page.SettleAsync();
+
+        await Expect(phone.Locator("#outcomes")).ToContainTextAsync(
+            new Regex($@"n\d was promoted.*The class rejected {rejected}\.You voted to reject {rejected} after"));
+        await _page.Page.Locator("#report").ClickAsync();
+        await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync("0 approve, 2 reject, 0 wait");
     }
 
     [LongFact]
@@ -130,8 +152,8 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
 
     [LongTheory]
     [InlineData("kill-leader", "The leader had crashed", "Right: it had crashed")]
-    [InlineData("hang-leader", "The leader was frozen", "Wrong: back within 30 s")]
-    [InlineData("cut-leader", "The leader was partitioned", "Wrong: back within 30 s")]
+    [InlineData("hang-leader", "The leader was frozen", "Right: due back after 120 s")]
+    [InlineData("cut-leader", "The leader was partitioned", "Right: due back after 120 s")]
     public async Task A_surprise_is_hidden_until_the_class_has_decided(string fault, string revealed, string verdict)
     {
         await _page.InjectAsync(fault, """{ "seconds": 120, "isSecret": true }""");
@@ -150,9 +172,9 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.SettleAsync();
 
         await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(verdict);
-
-        // The result shows the actual duration.
-        await Expect(_page.Page.Locator("#about")).ToContainTextAsync(new Regex(@"Surprise: .+, (?!120)\d+\ss"));
+        await Expect(_page.Page.Locator("#about")).ToContainTextAsync(new Regex(@"Surprise: .+, 120\ss, ended early"));
+        await Expect(_page.Page.Locator("#lesson")).ToContainTextAsync(new Regex("evidence was (not )?enough to decide"));
+        await Expect(_phones[0].Page.Locator("#outcomes")).Not.ToContainTextAsync("false promotion");
         await _page.Page.Locator("#report").ClickAsync();
         await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex($"{verdict}.*2 approve, 0 reject"));
     }
@@ -324,6 +346,24 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await _page.StartOverAsync();
         await Expect(_page.Page.Locator("#hint")).ToContainTextAsync("were reset");
         await Expect(_page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
+    }
+
+    /// <summary>Lets the phones reject one candidate. They vote again if the request is revised, but not on the next candidate.</summary>
+    private async Task<string> RejectCandidateAsync()
+    {
+        var question = _page.Request.Locator("h3", new() { HasText = "Promote" });
+        var first = (await question.TextContentAsync())!;
+        await Eventually.TrueAsync("the next candidate is proposed", async () =>
+        {
+            foreach (var phone in _phones)
+            {
+                await ComparisonView.ClickIfPresentAsync(
+                    phone.Page.Locator("section:not([hidden])", new() { HasText = first }).Locator(".buttons:not([hidden]) .reject"));
+            }
+
+            return await question.Filter(new() { HasNotText = first }).IsVisibleAsync();
+        });
+        return Regex.Match(first, @"n\d").Value;
     }
 
     /// <summary>Stops the leader, and lets the phones reject each candidate, including the old leader after its restart.</summary>

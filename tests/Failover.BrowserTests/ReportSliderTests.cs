@@ -68,6 +68,21 @@ public sealed class ReportSliderTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_projection_states_that_a_crashed_leader_stays_down()
+    {
+        var assumption = Page.Locator("h2:has-text('Yearly projection') + p");
+
+        Assert.Contains("a crashed leader stays down", string.Concat(await assumption.AllInnerTextsAsync()), StringComparison.Ordinal);
+        foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
+        {
+            await _view.ShowOnAsync(360, 740, scheme);
+            await assumption.ScrollIntoViewIfNeededAsync();
+            await Expect(assumption).ToBeInViewportAsync(new() { Ratio = 1 });
+            await _view.ScreenshotAsync($"lesson-report-projection-{scheme}", fullPage: false);
+        }
+    }
+
+    [Fact]
     public async Task The_verdict_names_a_policy_with_the_shortest_bar_at_every_setting() =>
         Assert.Equal(["approval", "automatic", "delay", "limits"], await Page.EvaluateAsync<string[]>(NamedPolicies));
 

@@ -35,6 +35,7 @@ internal sealed class Column : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<string, string> _notes = new();
     private readonly ConcurrentDictionary<string, ProcessInstance> _processes = new();
+    private readonly ConcurrentQueue<long> _failedHandovers = new();
     private readonly RecordFollower _records;
     private readonly ClusterClient _client;
     private readonly FenceSwitch _fence;
@@ -74,6 +75,8 @@ internal sealed class Column : IAsyncDisposable
     public FaultInjector Faults { get; }
 
     public EventLog Log { get; } = new();
+
+    public RejectionLog Rejections { get; } = new();
 
     /// <summary>The cluster's state as of the last poll.</summary>
     public ReportedState State { get; }
@@ -217,12 +220,20 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends an operator's decision to the cluster.</summary>
-    public async Task<Decision> DecideAsync(string action, long request, int revision, string reason, CancellationToken cancellationToken)
+    /// <summary>Sends an operator's decision to the cluster. <c>isByClass</c> is true if a majority of the phones made it.</summary>
+    public async Task<Decision> DecideAsync(
+        string action, long request, int revision, string reason, CancellationToken cancellationToken, bool isByClass = false)
     {
+        // The cluster accepts a decision only on the current revision, so a successful one concerns this candidate.
+        var (candidate, sentAt) = (State.Request?.Candidate, BootClock.NowNanoseconds);
         var decision = await _client.DecideAsync(action, request, revision, reason, cancellationToken);
-        return Logged(
-            decision, $"Request {request} was {(action == "approve" ? "approved" : "rejected")}", $"Could not {action} the request");
+        if (decision.Done && action == "reject" && candidate is not null)
+        {
+            Rejections.Add(candidate, isByClass, sentAt);
+        }
+
+        var subject = candidate is null ? $"Request {request}" : $"Request {request} to promote {candidate}";
+        return Logged(decision, $"{subject} was {(action == "approve" ? "approved" : "rejected")}", $"Could not {action} the request");
     }
 
     /// <summary>Turns the database's fencing on or off.</summary>
@@ -246,9 +257,19 @@ internal sealed class Column : IAsyncDisposable
     public async Task<Decision> HandOverAsync(string reason, CancellationToken cancellationToken)
     {
         Ledger.PlanEnd(BootClock.NowNanoseconds);
-        var decision = await _client.HandOverAsync(Leader?.Term ?? 0, reason, cancellationToken);
+        var term = Leader?.Term ?? 0;
+        var decision = await _client.HandOverAsync(term, reason, cancellationToken);
+        if (!decision.Done)
+        {
+            Ledger.CancelPlannedEnd(term);
+            _failedHandovers.Enqueue(BootClock.NowNanoseconds);
+        }
+
         return Logged(decision, "The handover is complete", "The handover failed");
     }
+
+    /// <summary>Whether a handover failed during a period in nanoseconds.</summary>
+    public bool HadFailedHandover(long from, long until) => _failedHandovers.Any(at => at >= from && at <= until);
 
     public async ValueTask DisposeAsync()
     {

@@ -96,7 +96,7 @@ internal sealed class ReportedState(int members, EventLog log)
         return new OpenRequest(
             number,
             body.GetProperty("revision").GetInt32(),
-            Property(body, "candidate") is not null,
+            Property(Property(body, "candidate"), "member")?.GetString(),
             before?.Number == number ? before.SeenAt : now,
             body);
     }

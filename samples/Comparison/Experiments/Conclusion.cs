@@ -5,7 +5,10 @@ using Comparison.Replaying;
 
 namespace Comparison.Experiments;
 
-/// <summary>Describes what an experiment showed, from what the members recorded.</summary>
+/// <summary>
+/// Describes what an experiment showed, from what the members recorded. Each text must be clear without the question and the plots,
+/// which a phone or the projector may not show.
+/// </summary>
 internal static class Conclusion
 {
     /// <summary>The end of a fault is recorded a moment after the work has resumed.</summary>
@@ -22,13 +25,21 @@ internal static class Conclusion
         if (experiment.IsSurprise)
         {
             return experiment.Fault.Kind == FaultKind.KillLeader
-                ? "This time, yes: its connection closed, and a new one was refused. A freeze and a partition would have looked alike."
-                : "No. A freeze and a partition produce the same evidence, and only a crash is certain. How sure were you?";
+                ? "This time, the evidence was enough to decide: the leader’s connection closed, and a new one was refused. " +
+                    "Only a crash is that certain."
+                : "The evidence was not enough to decide: a freeze and a partition look the same, and only a crash is certain. " +
+                    "How sure were you?";
         }
 
         if (experiment.Ended is not { } ended || figures.Any(mode => mode.IsVacant))
         {
             return null;
+        }
+
+        var (from, until) = (experiment.Began, experiment.Next ?? long.MaxValue);
+        if (columns.Any(column => column.HadFailedHandover(from, until)))
+        {
+            return "This result is disturbed: the handover before the fault failed. The machine was probably busy. Run it again.";
         }
 
         if (figures.Any(mode => mode.IsDisturbed))
@@ -42,7 +53,6 @@ internal static class Conclusion
             return OfLateWrites(figures, isOverdue: now - ended > LateWriteTime);
         }
 
-        var (from, until) = (experiment.Began, experiment.Next ?? long.MaxValue);
         var automatic = figures.First(mode => mode.Mode == PromotionMode.Automatic.Key);
         var (isReplaced, isRequested) = (automatic.Replacements > 0, columns.Any(column => column.State.HadRequest(from, until)));
         return experiment.Fault.Kind switch
@@ -50,36 +60,37 @@ internal static class Conclusion
             FaultKind.KillLeader =>
                 "The leader’s connection closed, and a new one was refused. What can an operator add to that proof of a crash?",
             FaultKind.HangLeader or FaultKind.HangWriting or FaultKind.CutLeader or FaultKind.FlapLeader when !isReplaced => TooShort,
-            FaultKind.HangLeader when experiment.Seconds > ExperimentFigures.FalseWithinSeconds =>
-                $"The leader was away for {experiment.Seconds} s, so replacing it was right. Could you have known that?",
-            FaultKind.HangLeader =>
-                $"The leader was back after {experiment.Seconds} s, so its replacement was false. But waiting costs downtime.",
+            FaultKind.HangLeader => OfFreeze(experiment),
             FaultKind.CutLeader when columns.Any(column => column.Ledger.HasOverlap(from, until)) =>
                 "Two leaders overlapped. This is a bug: please report it.",
-            FaultKind.CutLeader => "No. The old leader stopped before the next one started: their terms never overlap.",
+            FaultKind.CutLeader => "There were never two leaders: the partitioned leader stopped before its successor started.",
             FaultKind.FlapLeader when automatic.Replacements < FaultInjector.FlapCount =>
-                $"No. It failed over {automatic.Replacements} of {FaultInjector.FlapCount} times in this run.",
+                $"The automatic cluster failed over in only {automatic.Replacements} of {FaultInjector.FlapCount} partitions in this run.",
             FaultKind.FlapLeader =>
-                "Yes, although another promotion does not fix the network. A limit would hand that case to an operator.",
+                "The automatic cluster failed over every time, although a promotion does not fix the network. " +
+                "A limit would hand that case to an operator.",
             FaultKind.HangCoordinator or FaultKind.KillCoordinator => OfElections(experiment, columns, figures),
             FaultKind.LoseMajority when automatic.WithoutLeaderSeconds == 0 => TooShort,
             FaultKind.LoseMajority =>
-                "No. It cannot know whether the others have replaced it, so it stops. A majority was enough to resume.",
+                "A healthy leader stops without a majority, because it cannot know whether it was replaced. " +
+                "The work resumed once a majority was back.",
             FaultKind.StopLeader when isRequested =>
-                "Yes, because stopping a process does not choose its successor. Handing over first avoids the request.",
-            FaultKind.StopLeader => "No request was seen in this run. Run it again.",
-            FaultKind.HandOverAndStop when isRequested => "This time, yes: a cluster opened a request despite the handover.",
-            FaultKind.HandOverAndStop => "No. An operator's handover counts as the approval.",
+                "A graceful shutdown needed approval, because stopping a process does not choose its successor. " +
+                "Handing over first avoids the request.",
+            FaultKind.StopLeader => "No cluster opened a promotion request in this run. Run it again.",
+            FaultKind.HandOverAndStop when isRequested => "This time, a cluster opened a promotion request despite the handover.",
+            FaultKind.HandOverAndStop => "No cluster opened a promotion request, because an operator's handover counts as the approval.",
             FaultKind.HangWriting when HasWorkedAfterPromotion(columns.First(column => column.Mode.Key == automatic.Mode), from, ended) =>
-                "This time, yes: the leader was frozen without the lock. Run it again.",
+                "This time, the automatic cluster’s new leader could work, because the old one was frozen without the lock. Run it again.",
             FaultKind.HangWriting =>
-                "No. A lock blocks the successor while its holder is frozen. That is why fencing compares terms instead.",
+                "The frozen leader’s database lock blocked its successor. That is why fencing compares terms instead of holding a lock.",
             FaultKind.LossyLinks or FaultKind.SlowLinks or FaultKind.OverloadLeader when isReplaced =>
-                "This time, yes: no renewal succeeded for a whole lease.",
+                "This time, the automatic cluster replaced its leader, because no renewal succeeded for a whole lease.",
             FaultKind.LossyLinks or FaultKind.SlowLinks or FaultKind.OverloadLeader =>
-                "No. The leader stays as long as one renewal succeeds within each lease, however slowly it works.",
+                "The automatic cluster kept its leader. A leader stays as long as one renewal succeeds within each lease, " +
+                "however slowly it works.",
             _ when columns.Any(column => column.Counter.Lost > 0) => "A task was lost. This is a bug: please report it.",
-            _ => "No. The term and all acknowledged tasks are on disk, so the work continues where it stopped.",
+            _ => "No task was lost. The term and all acknowledged tasks are on disk, so the work continues where it stopped.",
         };
     }
 
@@ -88,25 +99,35 @@ internal static class Conclusion
     {
         if (replays.Any(replay => !replay.BeganWithCrash))
         {
-            return "This time, yes: an election began before the crash was confirmed. Step through its replay.";
+            return "This time, an election waited for a timeout, because the coordinator’s crash was not yet confirmed. " +
+                "Step through its replay.";
         }
 
         return replays.Any(replay => replay.HadTimerOrPreVote)
-            ? "No. The confirmed crash started the election at once. Only a later round had a timer or a pre-vote."
-            : "No. Its connection closed, and a new one was refused, so the members skipped the timer and the pre-vote.";
+            ? "The coordinator’s confirmed crash started the election at once. Only a later round had a timer or a pre-vote."
+            : "The coordinator’s connection closed, and a new one was refused, so the members skipped the timer and the pre-vote.";
+    }
+
+    private static string OfFreeze(Experiment experiment)
+    {
+        var back = FormattableString.Invariant(
+            $"The frozen leader was {(experiment.IsEndedEarly ? "due back" : "back")} after {experiment.Seconds} s");
+        return experiment.Seconds > ExperimentFigures.FalseWithinSeconds
+            ? $"{back}, so the automatic cluster was right to replace it. Could you have known that?"
+            : $"{back}, so the automatic cluster’s promotion was false. But waiting for the leader costs downtime.";
     }
 
     private static string? OfLateWrites(IReadOnlyList<ExperimentFigures> figures, bool isOverdue)
     {
         if (figures.Any(mode => mode.LateWrites.Accepted > 0))
         {
-            return "Yes. The old leader had already checked its lease, so it wrote when it resumed, and a task was done twice. " +
+            return "A replaced leader changed the data: it had checked its lease before the freeze, so a task was done twice. " +
                 "An approved successor has the same risk.";
         }
 
         if (figures.Any(mode => mode.LateWrites.Rejected > 0))
         {
-            return "Yes. The late write carried an older term than the database had stored, so it was rejected. " +
+            return "The old leader’s late write had an older term than the database, so it was rejected. " +
                 "An approved successor has the same risk, and also needs the fence.";
         }
 
@@ -128,8 +149,8 @@ internal static class Conclusion
         }
 
         return figures.Any(mode => mode.WithoutLeaderSeconds > 0)
-            ? "This time, yes: the election took longer than the lease."
-            : "No. The members elected a coordinator before the lease expired. Only Raft's term rose.";
+            ? "This time, the work was interrupted, because electing a coordinator took longer than the lease."
+            : "The work continued, because the members elected a new coordinator before the leader’s lease expired. Only Raft's term rose.";
     }
 
     private static bool HasWorkedAfterPromotion(Column column, long from, long ended) =>

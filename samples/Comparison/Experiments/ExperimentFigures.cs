@@ -33,7 +33,7 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     /// <summary>The writes from replaced leaders during this experiment, if it is about the fence.</summary>
     public LateWrites LateWrites { get; init; }
 
-    /// <summary>Whether the cluster was without a leader for longer than the fault explains.</summary>
+    /// <summary>Whether the cluster was without a leader for longer than the fault explains, or its handover failed.</summary>
     public bool IsDisturbed { get; init; }
 
     /// <summary>The verdict on a surprise that has been decided, or null.</summary>
@@ -45,7 +45,7 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
 
     public static ExperimentFigures Of(Experiment experiment, Column column, LateWrites lateWrites, long now)
     {
-        var own = column.Ledger.Vacancies(experiment.Began, now).Where(experiment.Caused).ToArray();
+        var own = column.Ledger.Vacancies(experiment.Began, now).Where(experiment.Caused).Select(experiment.AtFullDuration).ToArray();
         var seconds = own.Sum(vacancy => vacancy.Seconds);
         var isVacant = own is [.., { After: null }];
         var replacements = own.Count(vacancy => vacancy is { ByAnother: true, WasPlanned: false });
@@ -57,9 +57,10 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
             Replacements = replacements,
             FalsePromotions = own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)),
             LateWrites = experiment.Fault.IsAboutFence ? lateWrites : default,
-            IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds),
+            IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds)
+                || column.HadFailedHandover(experiment.Began, experiment.Next ?? now),
             Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant
-                ? Verdict.Of(experiment.Fault.Kind, Array.Find(own, vacancy => vacancy.ByAnother) ?? own[0], now)
+                ? Verdict.Of(experiment, Array.Find(own, vacancy => vacancy.ByAnother) ?? own[0], now)
                 : null,
         };
     }

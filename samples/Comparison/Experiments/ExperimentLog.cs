@@ -41,24 +41,29 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>Moves the start of the last experiment, whose fault had to be prepared.</summary>
+    /// <summary>
+    /// Moves the start of the last experiment, whose fault had to be prepared. A preparation that went wrong stays in the result.
+    /// </summary>
     public void Postpone(long now)
     {
         lock (_lock)
         {
-            _experiments[^1] = _experiments[^1] with { Began = now };
+            var last = _experiments[^1];
+            if (columns.All(column => column.Leader is not null && !column.HadFailedHandover(last.Began, now)))
+            {
+                _experiments[^1] = last with { Began = now };
+            }
         }
     }
 
     /// <summary>Records the end of the last experiment's fault.</summary>
-    /// <param name="isEarly">Whether it was ended early, in which case the result shows the actual duration.</param>
+    /// <param name="isEarly">Whether the teacher ended it before its duration had elapsed.</param>
     /// <param name="now">The current time.</param>
     public void End(bool isEarly, long now)
     {
         lock (_lock)
         {
-            var last = _experiments[^1];
-            _experiments[^1] = last with { Ended = now, Seconds = isEarly ? Math.Ceiling((now - last.Began) / 1e9) : last.Seconds };
+            _experiments[^1] = _experiments[^1] with { Ended = now, IsEndedEarly = isEarly };
         }
     }
 
@@ -72,10 +77,10 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>Returns the results with the votes cast during each experiment.</summary>
-    /// <param name="votes">The time and the choice of each vote.</param>
+    /// <summary>Returns the results with each phone's last vote during each experiment.</summary>
+    /// <param name="votes">The phone, the time and the choice of each vote.</param>
     /// <param name="now">The current time.</param>
-    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, Choice Choice)> votes, long now)
+    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(string Phone, long At, Choice Choice)> votes, long now)
     {
         lock (_lock)
         {
@@ -83,7 +88,10 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             [
                 .. _experiments.Select(experiment =>
                 {
-                    var own = votes.Where(vote => vote.At >= experiment.Began && vote.At < (experiment.Next ?? long.MaxValue)).ToArray();
+                    var own = votes.Where(vote => vote.At >= experiment.Began && vote.At < (experiment.Next ?? long.MaxValue))
+                        .OrderByDescending(vote => vote.At)
+                        .DistinctBy(vote => vote.Phone)
+                        .ToArray();
                     return new ClassResult(Result(experiment, now), Count(Choice.Approve), Count(Choice.Reject), Count(Choice.Wait));
 
                     int Count(Choice choice) => own.Count(vote => vote.Choice == choice);
@@ -131,7 +139,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             return final;
         }
 
-        var (number, fault) = (experiment.Number, experiment.Fault);
+        var number = experiment.Number;
         if (IsSecret(experiment, now))
         {
             ExperimentFigures[] hidden = [.. columns.Select(column => ExperimentFigures.Hidden(experiment, column.Mode.Key))];
@@ -141,9 +149,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         var (before, after) = (_lateWritesAtStart[number - 1], _lateWritesAtStart.ElementAtOrDefault(number) ?? CountLateWrites());
         ExperimentFigures[] figures =
             [.. columns.Select((column, index) => ExperimentFigures.Of(experiment, column, after[index].Since(before[index]), now))];
-        var title = fault.TitleWith(fault.HasChoice || experiment.IsSurprise ? experiment.Seconds : null);
-        var prefix = experiment.IsSurprise ? $"{Surprise.Info.Title}: " : "";
-        var result = new ExperimentResult(number, fault.Key, prefix + title, experiment.IsSurprise, figures)
+        var result = new ExperimentResult(number, experiment.Fault.Key, experiment.Title, experiment.IsSurprise, figures)
         {
             Conclusion = Conclusion.Of(experiment, columns, figures, now),
         };

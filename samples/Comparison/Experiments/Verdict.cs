@@ -12,12 +12,18 @@ internal sealed record Verdict(bool? IsRight, string Text)
 {
     private const double Limit = ExperimentFigures.FalseWithinSeconds;
 
-    /// <param name="fault">The actual fault.</param>
+    /// <summary>Returns null if the cluster waited, and the leader returned only because the fault was ended early.</summary>
+    /// <param name="surprise">The experiment.</param>
     /// <param name="vacancy">The vacancy that it caused, which has ended.</param>
     /// <param name="now">The current time, in nanoseconds.</param>
-    public static Verdict Of(FaultKind fault, Vacancy vacancy, long now)
+    public static Verdict? Of(Experiment surprise, Vacancy vacancy, long now)
     {
-        if (fault == FaultKind.KillLeader)
+        if (surprise.IsEndedEarly && !vacancy.ByAnother)
+        {
+            return null;
+        }
+
+        if (surprise.Fault.Kind == FaultKind.KillLeader)
         {
             return Judge(vacancy.ByAnother, "it had crashed");
         }
@@ -26,6 +32,11 @@ internal sealed record Verdict(bool? IsRight, string Text)
         if (backAfter <= Limit)
         {
             return Judge(!vacancy.ByAnother, $"back within {Limit} s");
+        }
+
+        if (surprise.IsEndedEarly && surprise.Seconds > Limit)
+        {
+            return Judge(isRight: true, FormattableString.Invariant($"due back after {surprise.Seconds} s"));
         }
 
         return now - vacancy.Began > Limit * 1e9

@@ -46,6 +46,15 @@ internal sealed class LeadershipLedger
         }
     }
 
+    /// <summary>Records that a handover failed, so that a vacancy after that term is unplanned.</summary>
+    public void CancelPlannedEnd(long term)
+    {
+        lock (_lock)
+        {
+            _plannedEnds.Remove(term);
+        }
+    }
+
     /// <summary>Records that a process was frozen.</summary>
     public void Frozen(ProcessInstance instance, long at)
     {

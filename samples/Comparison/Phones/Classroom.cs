@@ -125,7 +125,7 @@ internal sealed class Classroom
 
     /// <summary>Records a vote. Returns false if the phone has not joined, or has already approved or rejected this ballot.</summary>
     /// <remarks><c>openedAt</c> is the time at which the request was opened, in nanoseconds.</remarks>
-    public bool TryVote(string phone, Ballot ballot, Choice choice, long openedAt)
+    public bool TryVote(string phone, Ballot ballot, Choice choice, long openedAt, string? candidate = null)
     {
         lock (_lock)
         {
@@ -145,7 +145,7 @@ internal sealed class Classroom
             }
 
             var now = BootClock.NowNanoseconds;
-            votes[phone] = new Vote(choice, now, (now - openedAt) / 1e9);
+            votes[phone] = new Vote(phone, choice, candidate, now, (now - openedAt) / 1e9);
             return true;
         }
     }
@@ -159,16 +159,24 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Returns a phone's latest vote on any revision of a request, or null.</summary>
-    public Vote? Own(string mode, long request, string phone)
+    /// <summary>Whether a phone has voted on any revision of a request.</summary>
+    public bool HasVoted(string mode, long request, string phone)
     {
         lock (_lock)
         {
-            return _votes
-                .Where(entry => entry.Key.Mode == mode && entry.Key.Request == request)
-                .OrderByDescending(entry => entry.Key.Revision)
+            return _votes.Any(entry => entry.Key.Mode == mode && entry.Key.Request == request && entry.Value.ContainsKey(phone));
+        }
+    }
+
+    /// <summary>Returns a phone's last vote for one cluster since a time in nanoseconds, or null.</summary>
+    public Vote? Last(string mode, long since, string phone)
+    {
+        lock (_lock)
+        {
+            return _votes.Where(entry => entry.Key.Mode == mode)
                 .Select(entry => entry.Value.GetValueOrDefault(phone))
-                .FirstOrDefault(vote => vote is not null);
+                .Where(vote => vote?.At >= since)
+                .MaxBy(vote => vote!.At);
         }
     }
 
@@ -178,24 +186,6 @@ internal sealed class Classroom
         lock (_lock)
         {
             return [.. _votes.Where(entry => mode is null || entry.Key.Mode == mode).SelectMany(entry => entry.Value.Values)];
-        }
-    }
-
-    /// <summary>
-    /// Returns each phone's latest vote per request since the last reset, so that a new revision does not count it twice.
-    /// </summary>
-    public IReadOnlyList<Vote> LatestVotes()
-    {
-        lock (_lock)
-        {
-            return
-            [
-                .. _votes.OrderByDescending(entry => entry.Key.Revision)
-                    .SelectMany(entry => entry.Value,
-                        (entry, cast) => (entry.Key.Mode, entry.Key.Request, Phone: cast.Key, Vote: cast.Value))
-                    .DistinctBy(cast => (cast.Mode, cast.Request, cast.Phone))
-                    .Select(cast => cast.Vote),
-            ];
         }
     }
 

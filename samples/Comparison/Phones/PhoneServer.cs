@@ -99,7 +99,7 @@ internal static class PhoneServer
         }
 
         var ballot = new Ballot(call.Mode, call.Request, call.Revision);
-        if (!classroom.TryVote(call.Phone ?? "", ballot, call.Choice, request.SeenAt))
+        if (!classroom.TryVote(call.Phone ?? "", ballot, call.Choice, request.SeenAt, request.Candidate))
         {
             return StatusCodes.Status403Forbidden;
         }
@@ -117,10 +117,13 @@ internal static class PhoneServer
         }
 
         var ballot = new Ballot(column.Mode.Key, request.Number, request.Revision);
-        if (classroom.Count(ballot).Decision is { } approves && (request.HasCandidate || !approves) && classroom.TryBeginExecution(ballot))
+        if (classroom.Count(ballot).Decision is { } approves
+            && (request.Candidate is not null || !approves)
+            && classroom.TryBeginExecution(ballot))
         {
+            var action = approves ? "approve" : "reject";
             var decision = await column.DecideAsync(
-                approves ? "approve" : "reject", request.Number, request.Revision, "the class decided", CancellationToken.None);
+                action, request.Number, request.Revision, "the class decided", CancellationToken.None, isByClass: true);
             if (!decision.Done)
             {
                 classroom.ExecutionFailed(ballot);

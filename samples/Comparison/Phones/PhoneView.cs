@@ -18,11 +18,11 @@ internal sealed class PhoneView
     {
         (_classroom, _question) = (classroom, question);
         var result = !question.IsOpen && snapshot.Results is [.., var latest] ? latest : null;
-        var began = result is null ? null : snapshot.Window?.Experiment.Began;
+        var experiment = result is null ? null : snapshot.Window?.Experiment;
         _clusters =
         [
             .. stage.Columns.Select(column => new Cluster(
-                column.Mode.Key, column.State.Request, began is null ? null : Outcome.Of(column, began.Value, now))),
+                column.Mode.Key, column.State.Request, experiment is null ? null : Outcome.Of(column, experiment, now))),
         ];
         var shared = new
         {
@@ -41,6 +41,7 @@ internal sealed class PhoneView
                 snapshot.Columns[index].Title,
                 Request = cluster.Request?.Body,
                 Tally = cluster.Ballot is { } ballot ? classroom.Count(ballot) : null,
+                snapshot.Columns[index].Rejections,
                 cluster.Last,
                 WithoutLeaderSeconds = result?.Conclusion is null ? (double?)null : result.Modes[index].WithoutLeaderSeconds,
             }),
@@ -58,7 +59,7 @@ internal sealed class PhoneView
             {
                 Guess = _question.Answers.TryGetValue((phone, cluster.Mode), out var guess) ? guess : (Guess?)null,
                 Vote = VoteOf(phone, cluster),
-                HasVotedOnRequest = cluster.Request is { } request && _classroom.Own(cluster.Mode, request.Number, phone) is not null,
+                HasVotedOnRequest = cluster.Request is { } request && _classroom.HasVoted(cluster.Mode, request.Number, phone),
             }),
         };
         return $$"""{"lesson":{{_shared}},"own":{{JsonSerializer.Serialize(own, JsonSerializerOptions.Web)}}}""";
@@ -67,7 +68,7 @@ internal sealed class PhoneView
     private Vote? VoteOf(string phone, Cluster cluster) => cluster switch
     {
         { Ballot: { } ballot } => _classroom.Own(ballot, phone),
-        { Last: { } last } => _classroom.Own(cluster.Mode, last.Request, phone),
+        { Last: { } last } => _classroom.Last(cluster.Mode, last.Began, phone),
         _ => null,
     };
 

@@ -50,7 +50,9 @@ internal static class HtmlReport
 
         body.Append("<h2>Assumptions <small>parameters of the script</small></h2>")
             .Append(Table("Assumptions", ReportTables.Parameters(report)));
-        body.Append("<h2>Yearly projection <small>computed</small></h2>").Append(Table("Yearly projection", ReportTables.Yearly(report)));
+        body.Append("<h2>Yearly projection <small>computed</small></h2>")
+            .Append($"<p>{Report.CrashAssumption}</p>")
+            .Append(Table("Yearly projection", ReportTables.Yearly(report)));
         body.Append("<footer>")
             .Append(report.Command is { } command ? $"<code>{Encode(command)}</code><br>" : "")
             .Append("Seed ")

@@ -24,6 +24,9 @@ internal sealed record Report(
 
     public const string DelayTitle = "Automatic after a delay";
 
+    public const string CrashAssumption =
+        "The projection assumes that a crashed leader stays down, so a restart never shortens the wait for an operator.";
+
     public YearlyProjection Year => new(Outcomes, Script.Year);
 
     /// <summary>One yearly projection per freeze duration. The first uses the script's assumptions.</summary>
@@ -106,7 +109,7 @@ internal sealed record Report(
         $"and back within {Words.Time(Script.Year.FalseWithinSeconds)}. This program cannot measure that cost, which includes " +
         "cold caches, repeated work and investigation. Use your own estimate; the table of the yearly projection assumes " +
         $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)}. Automatic after a delay is the approval policy with " +
-        "OnRequestTimeout=Promote, so it is computed from the measurements of that cluster.";
+        $"OnRequestTimeout=Promote, so it is computed from the measurements of that cluster. {CrashAssumption}";
 
     /// <summary>
     /// The projection ends a vacancy with a request by the operator's approval, wherever the observation ended. Without a request, it has

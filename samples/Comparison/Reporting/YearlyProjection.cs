@@ -1,3 +1,4 @@
+using Comparison.Faults;
 using Comparison.Modes;
 using Comparison.Scripting;
 
@@ -9,8 +10,8 @@ namespace Comparison.Reporting;
 /// </summary>
 /// <remarks>
 /// A vacancy that waited for an operator lasts for the request, the reaction and the promotion. It ends earlier if the old leader was
-/// measured to return first. A promotion is false if the old leader would have returned within the configured window. If the
-/// observation ended while the request was open, the observed time is not used.
+/// measured to return first, unless it had crashed. A promotion is false if the old leader would have returned within the configured
+/// window. If the observation ended while the request was open, the observed time is not used.
 /// </remarks>
 internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
 {
@@ -64,10 +65,11 @@ internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, 
         var deciding = DecidingSeconds(mode);
         foreach (var outcome in outcomes.Where(outcome => outcome.PerYear > 0))
         {
+            var staysDown = outcome.Fault == FaultCatalog.Of(FaultKind.KillLeader).Key;
             foreach (var vacancy in outcome.Modes.Single(found => found.Mode == mode).Vacancies)
             {
-                var byDay = Expect(vacancy, deciding, reactionSeconds);
-                var byNight = Expect(vacancy, deciding, nightReactionSeconds);
+                var byDay = Expect(vacancy, staysDown, deciding, reactionSeconds);
+                var byNight = Expect(vacancy, staysDown, deciding, nightReactionSeconds);
                 downtime += outcome.PerYear * (((1 - year.NightShare) * byDay.Seconds) + (year.NightShare * byNight.Seconds));
                 falsePromotions += outcome.PerYear * (((1 - year.NightShare) * byDay.False) + (year.NightShare * byNight.False));
                 pages += vacancy.AskedAfterSeconds is null ? 0 : outcome.PerYear * pagedShare;
@@ -79,7 +81,7 @@ internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, 
     }
 
     /// <summary>Estimates a measured vacancy's duration and false promotions for a different reaction time.</summary>
-    private (double Seconds, double False) Expect(VacancyFigure vacancy, double decidingSeconds, double reactionSeconds)
+    private (double Seconds, double False) Expect(VacancyFigure vacancy, bool staysDown, double decidingSeconds, double reactionSeconds)
     {
         if (vacancy.AskedAfterSeconds is not { } requestedAfter)
         {
@@ -89,6 +91,11 @@ internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, 
         var approved =
             (vacancy.End == VacancyEnd.Approved ? vacancy.Seconds - vacancy.OperatorSeconds : requestedAfter + decidingSeconds)
                 + reactionSeconds;
+        if (staysDown)
+        {
+            return (approved, 0);
+        }
+
         var back = vacancy.End == VacancyEnd.Returned ? vacancy.Seconds : vacancy.OldLeaderBackAfterSeconds;
         return back switch
         {

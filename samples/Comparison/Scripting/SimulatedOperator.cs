@@ -44,7 +44,7 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
         }
 
         var now = BootClock.NowNanoseconds;
-        if (request.HasCandidate
+        if (request.Candidate is not null
             && action.ApprovedAt is null
             && action.ReactionSeconds is { } reaction
             && now >= action.SeenAt + (reaction * 1e9))

@@ -33,7 +33,7 @@ internal static class ClassTable
         ? ""
         : "<section id=\"today\"><h2>Today's experiments <small>time without a leader</small></h2>" +
             "<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"Today's experiments\"><table>" +
-            "<thead><tr><th>Experiment</th><th>The class</th><th>Automatic promotion</th><th>Votes</th></tr></thead>" +
+            "<thead><tr><th>Experiment</th><th>The class</th><th>Automatic promotion</th><th>Last vote of each phone</th></tr></thead>" +
             $"<tbody>{string.Concat(rows.Where(row => !row.Result.IsSecret).Select(Row))}</tbody></table></div></section>";
 
     private static string Totals(string title, PromotionMode mode, ExperimentResult[] results)

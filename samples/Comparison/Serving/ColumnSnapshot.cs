@@ -54,6 +54,9 @@ internal sealed record ColumnSnapshot
     /// <summary>The promotion request with its evidence, as returned by the management API, or null.</summary>
     public required JsonElement? Request { get; init; }
 
+    /// <summary>Who has rejected which candidates during the current vacancy, or null.</summary>
+    public required string? Rejections { get; init; }
+
     /// <summary>The members that can be promoted manually after all candidates were rejected, or null.</summary>
     public required IReadOnlyList<string>? Seat { get; init; }
 
@@ -95,6 +98,7 @@ internal sealed record ColumnSnapshot
             IsCovered = isCovered,
             Tally = Ballot.Of(column) is { } ballot ? classroom?.Count(ballot) : null,
             Request = column.State.Request?.Body,
+            Rejections = last?.Ended is { } ended && !isCovered ? column.Rejections.Describe(ended, now) : null,
             Seat = column.State.ManualCandidates,
             Story = [.. column.Log.Before(shownUntil).TakeLast(StoryLines)],
         };

@@ -30,7 +30,7 @@ internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experi
     public double From => Math.Max(-SecondsBefore, Elapsed - MaxSeconds);
 
     /// <summary>The end of the time axis, which leaves room for the rest of the fault.</summary>
-    public double To => Math.Max(Elapsed, Math.Min(IsSecret ? SecretSeconds : Experiment.Seconds + SecondsAfter, From + MaxSeconds));
+    public double To => Math.Max(Elapsed, Math.Min(IsSecret ? SecretSeconds : FaultSeconds + SecondsAfter, From + MaxSeconds));
 
     /// <summary>The end of the fault so far.</summary>
     public double FaultUntil => ((Experiment.Ended ?? End) - Experiment.Began) / 1e9;
@@ -38,6 +38,8 @@ internal sealed record ExperimentWindow([property: JsonIgnore] Experiment Experi
     /// <summary>The number of whole seconds of data that cover the period.</summary>
     [JsonIgnore]
     public int Seconds => (int)Math.Ceiling(Elapsed - From) + 1;
+
+    private double FaultSeconds => Experiment.IsEndedEarly ? FaultUntil : Experiment.Seconds;
 
     public static ExperimentWindow Of(Experiment experiment, IEnumerable<Column> columns, bool isSecret, long now)
     {

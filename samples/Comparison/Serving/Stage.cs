@@ -1,6 +1,7 @@
 using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Faults;
+using Comparison.Modes;
 using Comparison.Phones;
 using TaskDispatch.Records;
 
@@ -141,9 +142,12 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         }
     }
 
-    /// <summary>Returns the results since the last reset, with the class's votes.</summary>
-    public IReadOnlyList<ClassResult> Today() =>
-        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Choice))], BootClock.NowNanoseconds);
+    /// <summary>Returns the results since the last reset, with the class's votes in the operator-approved cluster.</summary>
+    public IReadOnlyList<ClassResult> Today()
+    {
+        var votes = Classroom?.Votes(PromotionMode.Approval.Key) ?? [];
+        return Experiments.Results([.. votes.Select(vote => (vote.Phone, vote.At, vote.Choice))], BootClock.NowNanoseconds);
+    }
 
     /// <summary>Resets the lesson, but keeps the phones joined. Returns false during startup or while a fault is active.</summary>
     public async Task<bool> TryStartOverAsync(CancellationToken cancellationToken)

@@ -89,17 +89,22 @@ public sealed class ClassroomTests
     }
 
     [Fact]
-    public void A_phone_that_votes_on_two_revisions_counts_once()
+    public async Task The_report_counts_only_the_last_vote_of_each_phone_in_the_operator_approved_cluster()
     {
+        await using var stage = new Stage([]) { Classroom = _classroom };
+        stage.Experiments.Begin(LessonPath.Steps[0], isSurprise: false, seconds: 12, new Dictionary<string, double>(), now: 0);
         var (steady, doubtful) = (Join(), Join());
         Assert.True(Vote(steady, true));
         Assert.True(Vote(doubtful, true));
         Assert.True(_classroom.TryVote(steady, Question with { Revision = 2 }, Choice.Approve, BootClock.NowNanoseconds));
         Assert.True(_classroom.TryVote(doubtful, Question with { Revision = 2 }, Choice.Reject, BootClock.NowNanoseconds));
-        Assert.Equal([false, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
+        Assert.Equal((1, 1, 0), Counted());
 
-        Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, Choice.Approve, BootClock.NowNanoseconds));
-        Assert.Equal([false, true, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
+        Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, Choice.Reject, BootClock.NowNanoseconds));
+        Assert.True(_classroom.TryVote(steady, Question with { Mode = "limits" }, Choice.Wait, BootClock.NowNanoseconds));
+        Assert.Equal((0, 2, 0), Counted());
+
+        (int Approve, int Reject, int Wait) Counted() => stage.Today().Select(row => (row.Approve, row.Reject, row.Wait)).Single();
     }
 
     [Fact]

@@ -146,6 +146,145 @@ public sealed class ExperimentTests : IAsyncDisposable
         Assert.Equal(promotes && frozenFor <= 30 ? 1 : 0, figures.FalsePromotions);
     }
 
+    [Theory]
+    [InlineData("hang-leader", true, 42, "Right: due back after 42 s", 0)]
+    [InlineData("cut-leader", true, 42, "Right: due back after 42 s", 0)]
+    [InlineData("hang-leader", true, 18, "Wrong: back within 30 s", 1)]
+    [InlineData("kill-leader", true, 18, "Right: it had crashed", 0)]
+    [InlineData("hang-leader", false, 42, null, 0)]
+    [InlineData("hang-leader", false, 18, null, 0)]
+    [InlineData("kill-leader", false, 42, null, 0)]
+    public void A_surprise_that_was_ended_early_is_judged_by_its_drawn_duration(
+        string fault, bool promotes, int seconds, string? verdict, int falsePromotions)
+    {
+        _stage.Experiments.Begin(LessonPath.Find(fault)!, isSurprise: true, seconds, NoPredictions, Time(10));
+        _approval.Ledger.Frozen(LifeOf("n1", 1), Time(10));
+        OpenAndCloseRequest(number: 1, at: 13);
+        Lead(_approval, promotes ? "n2" : "n1", term: 2, at: promotes ? 14 : 17);
+        _stage.Experiments.End(isEarly: true, Time(16));
+        if (fault != "kill-leader")
+        {
+            _approval.Ledger.Add([Line(RecordKind.LeaderSeen, "n1", term: 2, at: 17) with { Process = "n1-1-1", Leader = "n2" }]);
+        }
+
+        var result = At(18).Results[0];
+
+        Assert.EndsWith($", {seconds}\u00a0s, ended early", result.Title, StringComparison.Ordinal);
+        Assert.Equal((verdict, falsePromotions), (result.Modes[1].Verdict?.Text, result.Modes[1].FalsePromotions));
+        var outcome = PhoneAt(18, _stage.Question with { IsOpen = false })["lesson"]!["columns"]![1]!["last"]!;
+        Assert.Equal(falsePromotions > 0, (bool)outcome["isFalse"]!);
+
+        // The plot leaves no room for the rest of the drawn duration.
+        Assert.InRange(At(100).Window!.To, 12, 13);
+    }
+
+    [Theory]
+    [InlineData(15, false, "was back after 15 s, so the automatic cluster’s promotion was false", 1)]
+    [InlineData(15, true, "was due back after 15 s, so the automatic cluster’s promotion was false", 1)]
+    [InlineData(60, true, "was due back after 60 s, so the automatic cluster was right", 0)]
+    public void A_freeze_is_judged_by_its_selected_duration(int seconds, bool isEarly, string conclusion, int falsePromotions)
+    {
+        _stage.Experiments.Begin(FaultCatalog.Of(FaultKind.HangLeader), isSurprise: false, seconds, NoPredictions, Time(10));
+        _automatic.Ledger.Frozen(LifeOf("n1", 1), Time(10));
+        Lead(_automatic, "n2", term: 2, at: 13);
+        _stage.Experiments.End(isEarly, Time(isEarly ? 16 : 25));
+        _automatic.Ledger.Add([Line(RecordKind.LeaderSeen, "n1", term: 2, at: 25) with { Process = "n1-1-1", Leader = "n2" }]);
+
+        var result = At(30).Results[0];
+
+        Assert.Contains(conclusion, result.Conclusion, StringComparison.Ordinal);
+        Assert.Equal(falsePromotions, result.Modes[0].FalsePromotions);
+    }
+
+    [Theory]
+    [InlineData("hang-coordinator", 22)]
+    [InlineData("hang-coordinator", 0)]
+    [InlineData("hand-over-and-stop", 0)]
+    public async Task A_failed_handover_marks_the_result_and_its_vacancy_is_counted(string fault, int vacantSeconds)
+    {
+        Begin(LessonPath.Find(fault)!, at: Now());
+
+        // No member is running, so the handover fails.
+        Assert.False((await _approval.HandOverAsync("a test", TestContext.Current.CancellationToken)).Done);
+        var failed = Now() + 1;
+        if (vacantSeconds > 0)
+        {
+            Replace(_approval, from: failed, until: failed + vacantSeconds);
+        }
+
+        // The other cluster's handover has succeeded.
+        _stage.Experiments.Postpone(Time(failed + 5));
+        _stage.Experiments.End(isEarly: false, Time(failed + 11));
+
+        var result = At(failed + 30).Results[0];
+        Assert.True(result.IsDisturbed);
+        Assert.Equal(vacantSeconds, result.Modes[1].WithoutLeaderSeconds, precision: 3);
+        Assert.Contains("the handover before the fault failed", result.Conclusion, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(12, false)]
+    [InlineData(20, true)]
+    public void A_preparation_is_omitted_from_the_result_only_if_it_left_a_leader(double vacantUntil, bool isDisturbed)
+    {
+        Begin(FaultKind.HangCoordinator, at: 10);
+        _approval.Ledger.Exited(LifeOf("n1", 1), Time(11));
+        if (vacantUntil < 15)
+        {
+            Lead(_approval, "n2", term: 2, vacantUntil);
+        }
+
+        _stage.Experiments.Postpone(Time(15));
+        Lead(_approval, "n2", term: 2, vacantUntil);
+
+        Assert.Equal(isDisturbed, At(30).Results[0].IsDisturbed);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void No_conclusion_needs_its_question(bool isReplaced)
+    {
+        var at = 0;
+        foreach (var fault in LessonPath.All)
+        {
+            at += 100;
+            Begin(fault == Surprise.Info ? FaultCatalog.Of(FaultKind.HangLeader) : fault, at, isSurprise: fault == Surprise.Info);
+            _stage.Experiments.End(isEarly: false, Time(at + 5));
+            if (isReplaced)
+            {
+                Replace(_automatic, from: at + 1, until: at + 2);
+            }
+
+            Assert.DoesNotMatch(@"^(Yes|No|This time, yes)[.,:]|^Its? ", At(at + 10).Results[^1].Conclusion!);
+        }
+    }
+
+    [Fact]
+    public void A_phone_shows_its_last_vote_of_the_vacancy_and_none_of_an_earlier_one()
+    {
+        var classroom = new Classroom();
+        var phone = classroom.Join(classroom.Code, IPAddress.Loopback).Phone!;
+        var began = Now();
+        Begin(FaultKind.FlapLeader, began);
+        Assert.True(classroom.TryVote(phone, new Ballot("approval", Request: 1, Revision: 1), Choice.Approve, Time(began)));
+        Assert.True(classroom.TryVote(phone, new Ballot("approval", Request: 1, Revision: 2), Choice.Reject, Time(began)));
+        var voted = Now();
+        OpenAndCloseRequest(number: 2, voted + 1);
+        Replace(_approval, from: began, until: voted + 2);
+        Assert.False((bool?)VoteAt(voted + 3)?["approves"]);
+
+        OpenAndCloseRequest(number: 3, voted + 5);
+        Replace(_approval, from: voted + 4, until: voted + 6);
+        Assert.Null(VoteAt(voted + 7));
+
+        JsonNode? VoteAt(double seconds)
+        {
+            var view = new PhoneView(_stage, classroom, _stage.Question with { IsOpen = false }, At(seconds), Time(seconds));
+            return JsonNode.Parse(view.ToJson(phone))!["own"]!["columns"]![1]!["vote"];
+        }
+    }
+
     [Fact]
     public void A_fencing_experiment_without_a_late_write_asks_for_another_run()
     {
@@ -196,8 +335,7 @@ public sealed class ExperimentTests : IAsyncDisposable
         var closed = _stage.Question with { IsOpen = false };
         Run(FaultKind.KillLeader, from: 10, until: 22);
         Replace(_approval, from: 10, until: 15);
-        _approval.State.Update([Parse("""{ "elections": [{ "request": { "number": 1, "revision": 1 } }] }""")], Time(11));
-        _approval.State.Update([Parse("""{ "elections": [] }""")], Time(15));
+        OpenAndCloseRequest(number: 1, at: 11);
         Assert.Equal("n2", (string?)PhoneAt(25, closed)["lesson"]!["columns"]![1]!["last"]!["member"]);
 
         Begin(FaultKind.HangCoordinator, at: 30);
@@ -206,7 +344,7 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(12, "No.")]
+    [InlineData(12, "There were never two leaders")]
     [InlineData(14, "Two leaders overlapped.")]
     public void Two_leaders_are_reported_only_if_the_old_one_acted_after_its_successor_began(double lastAct, string answer)
     {
@@ -310,6 +448,9 @@ public sealed class ExperimentTests : IAsyncDisposable
 
     private static long Time(double seconds) => (long)(seconds * 1e9);
 
+    /// <summary>The current time in seconds, for tests of code that reads the clock itself.</summary>
+    private static double Now() => BootClock.NowNanoseconds / 1e9;
+
     private static ProcessInstance LifeOf(string member, long term) => new(member, (int)term);
 
     private static void Lead(Column column, string member, long term, double at) =>
@@ -364,6 +505,12 @@ public sealed class ExperimentTests : IAsyncDisposable
                 """)),
         ],
         Time(1));
+
+    private void OpenAndCloseRequest(int number, double at)
+    {
+        _approval.State.Update([Parse($$"""{ "elections": [{ "request": { "number": {{number}}, "revision": 1 } }] }""")], Time(at));
+        _approval.State.Update([Parse("""{ "elections": [] }""")], Time(at));
+    }
 
     private void Begin(FaultKind fault, double at, bool isSurprise = false) => Begin(FaultCatalog.Of(fault), at, isSurprise);
 

@@ -102,7 +102,7 @@ internal static class ReplayRules
             Assert.DoesNotMatch("The timer of|would you vote", titles);
         }
 
-        if (conclusion.StartsWith("No.", StringComparison.Ordinal))
+        if (!conclusion.Contains("waited for a timeout", StringComparison.Ordinal))
         {
             Assert.DoesNotMatch("^(?:(?!detects the crash).)*The timer of", titles.Replace('\n', ' '));
         }

@@ -86,6 +86,18 @@ public sealed partial class ReportTests
     }
 
     [Fact]
+    public void The_projection_assumes_and_states_that_a_crashed_leader_stays_down()
+    {
+        var restarted = new VacancyFigure(VacancyEnd.Returned, 14) { AskedAfterSeconds = 1 };
+        var crash = Outcomes.Of("Crash", 60, new VacancyFigure(VacancyEnd.Automatic, 0.5), restarted) with { Fault = "kill-leader" };
+        var report = Report with { Outcomes = [crash] };
+
+        Assert.Equal(301, report.Year.Of("approval", reactionSeconds: 300).DowntimeMinutes, precision: 6);
+        string[] texts = [HtmlReport.Write(report), MarkdownReport.Write(report), PageFiles.Read("report/finished.html")];
+        Assert.All(texts, text => Assert.Contains("assumes that a crashed leader stays down", text, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void The_reader_selects_the_freeze_duration()
     {
         var freeze = Report.Outcomes[1] with { Fault = "hang-leader", PerYear = 30 };

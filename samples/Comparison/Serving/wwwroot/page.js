@@ -68,12 +68,13 @@ function showPhones({ address, code, present, medianSeconds }) {
 }
 
 /** The tally is omitted, because in a full room it changes faster than a screen reader speaks. */
-function announcementsOf({ title, leader, term, isCovered, request, seat, tally }, isSecret) {
+function announcementsOf({ title, leader, term, isCovered, request, rejections, seat, tally }, isSecret) {
   if (isCovered || !term) return [];
   const state = leader ? `${title}: ${leader} leads.` : `${title}: no leader.`;
-  if (!request) return [state, seat && `${title}: all candidates were rejected, so promote a member.`];
+  if (!request) return [state, rejections, seat && `${title}: all candidates were rejected, so promote a member.`];
   return [
     state,
+    rejections,
     `${title}: a request is open. ${questionOf(request)}`,
     summaryOf(request, isSecret),
     tally?.isTie && `${title}: the class is tied, so the teacher decides.`,

@@ -45,26 +45,32 @@ function create({ mode, title }, phone) {
   return question;
 }
 
-const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : vote.waits ? 'wait' : 'reject'} after ${seconds(vote.reactionSeconds).replace(' ', '\u00a0')}.` : 'You did not vote.';
+/** Names the candidate, because a vacancy can have requests for several. */
+function describeVote(vote) {
+  if (!vote) return 'You did not vote.';
+  const decision = [vote.approves ? 'approve' : 'reject', vote.candidate].filter(Boolean).join(' ');
+  return `You voted to ${vote.waits ? 'wait' : decision} after ${seconds(vote.reactionSeconds).replace(' ', '\u00a0')}.`;
+}
 
 /** Describes the outcome of the last request. */
-function outcomeOf({ title, last: { member, oldLeader, isReturn, isFalse } }, own) {
+function outcomeOf({ title, last: { member, oldLeader, isReturn, isFalse, rejections } }, own) {
   const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'}`;
   return group('article', '',
     make('p', title, 'asks'),
     make('h2', what),
     isFalse && make('p', `${oldLeader} was alive, so this was a false promotion.`, 'against'),
+    rejections && make('p', rejections, 'rejections'),
     make('p', describeVote(own)));
 }
 
 /** Counts are omitted, because in a full room they change faster than a screen reader speaks. */
 function announcementsOf({ lesson, own }) {
   if (!lesson.columns.some(column => column.request)) return [lesson.isOpen ? `${lesson.title}. Predict: ${lesson.asks}` : lesson.conclusion];
-  return lesson.columns.flatMap(({ title, request }, index) => {
+  return lesson.columns.flatMap(({ title, request, rejections }, index) => {
     if (!request) return [];
     if (!request.candidate) return [`${title}: there is no candidate to vote on.`];
     const { vote } = own.columns[index];
-    return [`${title}: a vote is open. ${questionOf(request)}`, summaryOf(request, lesson.isSecret), vote && `${title}: ${describeVote(vote)}`];
+    return [rejections, `${title}: a vote is open. ${questionOf(request)}`, summaryOf(request, lesson.isSecret), vote && `${title}: ${describeVote(vote)}`];
   });
 }
 
@@ -81,6 +87,7 @@ function show({ lesson, own: answers }, phone) {
     question.section.hidden = !request;
     if (!request) continue;
     question.request = request;
+    say(find('.rejections'), column.rejections ?? '');
     say(find('h2'), questionOf(request));
     say(find('.verdict'), summaryOf(request, isSecret));
     replace(find('.evidence'), evidenceOf(request, isSecret));

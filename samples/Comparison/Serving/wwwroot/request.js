@@ -8,7 +8,7 @@ const cards = new Map();
 // The cluster whose evidence was opened last.
 let inspected = null;
 
-const votesOf = ({ tally }) => tally?.voters ? `Phones: ${describeTally(tally)}` : '';
+const votesOf = ({ rejections, tally }) => [rejections, tally?.voters && `Phones: ${describeTally(tally)}`].filter(Boolean).join(' ');
 
 /** Sends an operator's command, shows its outcome, and returns whether it took effect. */
 export async function command(path, content, success) {

@@ -1,6 +1,6 @@
 // The card of a vacancy in which all candidates were rejected. It has a button to promote each member.
 import { command } from './request.js';
-import { $, make, replace } from './words.js';
+import { $, make, replace, say } from './words.js';
 
 const cards = new Map();
 
@@ -24,5 +24,6 @@ export function showSeat(column) {
   }
   replace(card.querySelector('.buttons'), seat.map(member =>
     Object.assign(make('button', member), { type: 'button', value: member, ariaLabel: `Promote ${member}` })));
+  say(card.querySelector('.votes'), column.rejections ?? '');
   if (!card.isConnected) $('requests').append(card);
 }
