@@ -376,6 +376,15 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_revealed_surprise_repeats_the_question_of_the_predictions()
+    {
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(_lesson["surprise"]!);
+
+        Assert.Matches(@"Is the evidence enough\? \d+ yes, \d+ no$", await _view.Page.Locator("#about").InnerTextAsync());
+    }
+
+    [Fact]
     public async Task A_disturbed_result_is_marked()
     {
         var snapshot = _lesson["coordinator"]!;

@@ -26,8 +26,11 @@ function guidanceOf({ waitsFor, phones }, { fault, result }) {
 
 export function showLesson(snapshot, focus) {
   const { fault, result } = focus, { question: { yes, no }, results, playing } = snapshot;
+
+  // A revealed surprise replaces the question that the class has answered.
+  const predicted = result?.isSurprise ? 'Is the evidence enough?' : 'The class predicted:';
   replace($('about'), result
-    ? [make('span', `Experiment ${result.number} · ${result.title}${yes + no ? ` · The class predicted: ${yes} yes, ${no} no` : ''}`), ...badgeOf(result)]
+    ? [make('span', `Experiment ${result.number} · ${result.title}${yes + no ? ` · ${predicted} ${yes} yes, ${no} no` : ''}`), ...badgeOf(result)]
     : [make('span', `Experiment ${results.length + 1} · ${fault.title}`)]);
   say($('question'), snapshot.waitsFor ? 'Starting the clusters' : result?.isSurprise && revealed[result.key] || fault.asks);
   say($('lesson'), guidanceOf(snapshot, focus));
