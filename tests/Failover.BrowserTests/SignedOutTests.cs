@@ -100,6 +100,17 @@ public sealed class SignedOutTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_name_of_an_applications_user_is_shown_without_a_sign_out_until_the_login_expires()
+    {
+        await Expect(Page.Locator("#user")).ToHaveTextAsync("User: alice");
+        await Expect(View.Role(AriaRole.Button, "Sign out")).ToHaveCountAsync(0);
+
+        await EndSessionAsync();
+
+        await Expect(Page.Locator("#user")).ToBeHiddenAsync();
+    }
+
+    [Fact]
     public async Task The_page_resumes_after_a_sign_in_in_another_tab()
     {
         await EndSessionAsync();

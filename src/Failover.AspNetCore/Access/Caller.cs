@@ -19,6 +19,9 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
     /// <summary>The elections that the caller may view and operate.</summary>
     public ElectionAccess Elections { get; init; } = ElectionAccess.Everything;
 
+    /// <summary>The request's user before a policy's authentication schemes replaced it, if the caller satisfied a policy.</summary>
+    public ClaimsPrincipal? OriginalUser { get; init; }
+
     /// <summary>The partition key for per-caller limits.</summary>
     public string Key => Actor ?? Address ?? "";
 

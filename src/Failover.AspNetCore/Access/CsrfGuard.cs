@@ -1,5 +1,3 @@
-using Failover.AspNetCore.Responses;
-using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Access;
@@ -16,24 +14,29 @@ internal static class CsrfGuard
     private const int HttpPort = 80;
     private const int HttpsPort = 443;
 
-    /// <summary>Rejects a cross-site request.</summary>
-    public static void Check(HttpRequest request)
+    /// <summary>Returns why a request counts as cross-site, or null if it does not.</summary>
+    public static Violation? FindViolation(HttpRequest request)
     {
         if (request.Headers.TryGetValue(FetchSite, out var site) && site != SameOrigin && site != "none")
         {
-            throw Reject(FetchSite, $"the {FetchSite} header '{SafeText.Of(site)}' indicates a request from another site");
+            return new Violation(FetchSite, $"the {FetchSite} header '{Show(site)}' indicates a request from another site");
         }
 
         // Scripts cannot set Sec-Fetch-Site, and the browser knows the address that it used, which a proxy may change in Host. Browsers
         // send that header only over HTTPS and to localhost.
         if (site != SameOrigin && request.Headers.Origin is { Count: > 0 } origin && !(origin is [{ } only] && IsOwn(only, request.Host)))
         {
-            throw Reject(
+            return new Violation(
                 "Origin",
-                $"the Origin header '{SafeText.Of(origin)}' does not match the Host header '{SafeText.Of(request.Host.Value)}'; behind a " +
+                $"the Origin header '{Show(origin)}' does not match the Host header '{Show(request.Host.Value)}'; behind a " +
                 "proxy, use HTTPS or forward the original Host header with its port (nginx: proxy_set_header Host $http_host)");
         }
+
+        return null;
     }
+
+    // Qualified, because the CLI also compiles this file, and imports that namespace globally.
+    private static string Show(string? header) => Shared.SafeText.Of(header);
 
     // The scheme is not compared, because a proxy that terminates TLS changes it.
     private static bool IsOwn(string origin, HostString host) =>
@@ -42,5 +45,6 @@ internal static class CsrfGuard
         && uri.IdnHost.Trim('[', ']').Equals(host.Host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         && uri.Port == (host.Port ?? (uri.Scheme == Uri.UriSchemeHttps ? HttpsPort : HttpPort));
 
-    private static ProblemException Reject(string header, string message) => new(StatusCodes.Status403Forbidden, message, header);
+    /// <summary>The header that reveals a cross-site request, and the explanation for its sender.</summary>
+    internal sealed record Violation(string Header, string Message);
 }

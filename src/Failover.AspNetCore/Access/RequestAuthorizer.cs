@@ -28,10 +28,11 @@ internal sealed class RequestAuthorizer(FailoverHttpOptions options, Func<HttpCo
             return Caller.Of(context, options.ActorClaim);
         }
 
+        var originalUser = context.User;
         var evaluation = await EvaluateAsync(context, level);
         if (evaluation.Access is { } access)
         {
-            return Caller.Of(context, options.ActorClaim) with { Elections = access };
+            return Caller.Of(context, options.ActorClaim) with { Elections = access, OriginalUser = originalUser };
         }
 
         if (evaluation.Policy is not { } policy)
@@ -49,13 +50,19 @@ internal sealed class RequestAuthorizer(FailoverHttpOptions options, Func<HttpCo
     }
 
     /// <summary>
-    /// Returns what a caller with view access may operate, or null for nothing. Call it last, because it authenticates the request again.
+    /// Returns the caller to whom a viewer's commands would be attributed, or null if they would be denied. The two can differ, because
+    /// each policy selects its own schemes. Call it last, because it authenticates the request again.
     /// </summary>
-    public async Task<ElectionAccess?> FindOperatedAsync(HttpContext context)
+    public async Task<Caller?> FindOperatorAsync(HttpContext context, Caller viewer)
     {
+        context.User = viewer.OriginalUser ?? context.User;
         var evaluation = await EvaluateAsync(context, AccessLevel.Operate);
-        return evaluation.Access
-            ?? (evaluation.Policy is null || evaluation.IsChallenged ? AuthorizeDeveloper(context, out _)?.Elections : null);
+        if (evaluation.Access is { } access)
+        {
+            return Caller.Of(context, options.ActorClaim) with { Elections = access };
+        }
+
+        return evaluation.Policy is null || evaluation.IsChallenged ? AuthorizeDeveloper(context, out _) : null;
     }
 
     private async Task<Evaluation> EvaluateAsync(HttpContext context, AccessLevel level)

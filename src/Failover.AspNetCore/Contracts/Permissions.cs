@@ -5,6 +5,15 @@ namespace Failover.AspNetCore.Contracts;
 /// <summary>The caller's permissions, so that clients can disable unavailable commands. The server enforces them regardless.</summary>
 internal sealed record Permissions
 {
+    /// <summary>The claim by which the CLI marks a user of its sign-in page.</summary>
+    public const string SignOutClaim = "failover-cli-sign-out";
+
+    [Description("Your name, as the audit trail would record it. Omitted if your identity has no valid name.")]
+    public string? Actor { get; init; }
+
+    [Description("Whether the dashboard offers to sign you out. Only the sign-in of 'failover serve' and 'failover run' allows that.")]
+    public bool CanSignOut { get; init; }
+
     [Description("Whether you may see every election. If not, the audit trail is also filtered.")]
     public required bool SeesAll { get; init; }
 

@@ -16,6 +16,9 @@ internal sealed class OverviewRoutes(ManagementApi api)
     /// <summary>The lease changes constantly, so it is sent outside the body, which can then be revalidated.</summary>
     private const string LeaseHeader = "Failover-Lease-Remaining-Ms";
 
+    /// <summary>Lets the page notice a sign-in in another tab without polling the permissions, which are expensive to evaluate.</summary>
+    private const string CallerHeader = "Failover-Caller";
+
     private const int DefaultLines = 25;
 
     public IEnumerable<FailoverRoute> All() =>
@@ -73,6 +76,7 @@ internal sealed class OverviewRoutes(ManagementApi api)
         var response = context.Response;
         ResponseWriter.SetOutage(response, api.Operations.Outage);
         response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
+        response.Headers[CallerHeader] = Uri.EscapeDataString(caller.Actor ?? "");
         response.Headers.ETag = tag.ToString();
 
         // A proxy that compresses the response makes the tag weak.

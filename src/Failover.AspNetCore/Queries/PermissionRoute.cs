@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Queries;
 
-/// <summary>Returns the caller's permissions.</summary>
+/// <summary>Returns the caller's name and permissions.</summary>
 internal sealed class PermissionRoute(ManagementApi api)
 {
     public FailoverRoute Route => new()
@@ -15,7 +15,7 @@ internal sealed class PermissionRoute(ManagementApi api)
         Pattern = "/permissions",
         AccessLevel = AccessLevel.View,
         Id = "getPermissions",
-        Summary = "Returns what you may view and operate.",
+        Summary = "Returns your name, and what you may view and operate.",
         Response = typeof(Permissions),
         Handle = async (context, caller) =>
             await ResponseWriter.JsonAsync(context, await FindAsync(context, caller), HttpJson.Of<Permissions>()),
@@ -23,9 +23,13 @@ internal sealed class PermissionRoute(ManagementApi api)
 
     private async Task<Permissions> FindAsync(HttpContext context, Caller caller)
     {
-        // Read this first: evaluating the operate policy may authenticate the caller with a different scheme.
+        // Read these first: evaluating the operate policy may authenticate the caller with a different scheme.
         var seen = await api.ViewFor(caller).StatusAsync();
-        var operated = await api.Authorizer.FindOperatedAsync(context);
+        var canSignOut = context.User.HasClaim(claim => claim.Type == Permissions.SignOutClaim);
+
+        var sender = await api.Authorizer.FindOperatorAsync(context, caller);
+        var operated = sender?.Elections;
+        var actor = (sender ?? caller).Actor;
         List<string> elections = [];
         List<string> members = [];
         if (operated is not null && operated != ElectionAccess.Everything)
@@ -41,7 +45,7 @@ internal sealed class PermissionRoute(ManagementApi api)
             var all = api.Operations.Status;
             foreach (var member in all.Members)
             {
-                if (!await operated.OperatesMemberAsync(member.Name, caller.Actor, all))
+                if (!await operated.OperatesMemberAsync(member.Name, actor, all))
                 {
                     members.Add(member.Name);
                 }
@@ -50,6 +54,8 @@ internal sealed class PermissionRoute(ManagementApi api)
 
         return new Permissions
         {
+            Actor = actor,
+            CanSignOut = canSignOut,
             SeesAll = caller.Elections.SeesAll,
             Operates = operated is not null,
             ChangesVoters = operated is not null && await operated.OperatesAllAsync(api.Operations.Status),

@@ -19,9 +19,9 @@ internal sealed class RoutePipeline(ManagementApi api)
         ResponseWriter.SetHeaders(context.Response);
         try
         {
-            if (HttpMethods.IsPost(route.Method))
+            if (HttpMethods.IsPost(route.Method) && CsrfGuard.FindViolation(context.Request) is { } violation)
             {
-                CsrfGuard.Check(context.Request);
+                throw new ProblemException(StatusCodes.Status403Forbidden, violation.Message, violation.Header);
             }
 
             if (await api.Authorizer.AuthorizeAsync(context, route.AccessLevel) is { } caller)

@@ -10,6 +10,7 @@ internal static class SignInPage
 {
     public const string Name = "sign-in";
 
+    private const string InsideDashboard = $"{DashboardPath.Prefix}/{Name}";
     private const string Field = "token";
     private const int MaxFormBytes = 4_096;
 
@@ -38,7 +39,7 @@ internal static class SignInPage
     public static void Map(IEndpointRouteBuilder endpoints, TokenRegistry users)
     {
         // The page is also inside the dashboard, because a proxy may publish nothing else.
-        foreach (var path in new[] { $"/{Name}", $"{DashboardPath.Prefix}/{Name}" })
+        foreach (var path in new[] { $"/{Name}", InsideDashboard })
         {
             endpoints.MapGet(path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
             endpoints.MapPost(path, context => SignInAsync(context, users));
@@ -61,18 +62,24 @@ internal static class SignInPage
             return;
         }
 
-        // Lax lets a link from another site open the dashboard. That is safe, because a GET changes nothing and CsrfGuard protects the
-        // commands. Without a path, the browser limits the cookie to this page's directory, which hides it from the other applications
-        // behind a proxy. That proxy may also terminate TLS.
-        context.Response.Cookies.Append(TokenAuthentication.Cookie, token, new CookieOptions
+        // After a trailing slash, the cookie's directory would be this page alone.
+        var path = context.Request.Path;
+        if (!path.Value!.EndsWith('/'))
         {
-            HttpOnly = true,
-            SameSite = SameSiteMode.Lax,
-            Path = context.Request.Path.Value!.EndsWith('/') ? "/" : null,
-            Secure = context.Request.IsHttps || context.Request.Headers.Origin.ToString().StartsWith("https:", StringComparison.Ordinal),
-        });
-        context.Response.StatusCode = StatusCodes.Status303SeeOther;
-        context.Response.Headers.Location = DashboardPath.LinkFrom(context.Request.Path);
+            TokenCookie.Set(context, token);
+        }
+
+        if (path == InsideDashboard)
+        {
+            context.Response.StatusCode = StatusCodes.Status303SeeOther;
+            context.Response.Headers.Location = DashboardPath.LinkFrom(path);
+            return;
+        }
+
+        // The cookie of the dashboard's directory takes precedence, and may be an earlier user's. Only a response from that directory can
+        // replace it behind any proxy, so the browser must post the form there as well.
+        context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
+        context.Response.Headers.Location = DashboardPath.LinkFrom(path, Name);
     }
 
     private static Task ShowAsync(HttpContext context, int status, string message)

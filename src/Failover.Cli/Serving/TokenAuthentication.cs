@@ -3,7 +3,6 @@ using Failover.AspNetCore;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Net.Http.Headers;
 
 namespace Failover.Cli.Serving;
 
@@ -14,8 +13,6 @@ namespace Failover.Cli.Serving;
 /// </remarks>
 internal sealed class TokenAuthentication(TokenRegistry users) : IAuthenticationHandler
 {
-    public const string Cookie = "failover-token";
-
     private const string Scheme = "token";
     private const string Prefix = "Bearer ";
     private const string OperatorRole = "operator";
@@ -33,9 +30,8 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
     public Task<AuthenticateResult> AuthenticateAsync()
     {
         var header = Context.Request.Headers.Authorization.ToString();
-        var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
-            ? header[Prefix.Length..].Trim()
-            : ReadCookie();
+        var usesCookie = !header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase);
+        var token = usesCookie ? TokenCookie.Read(Context.Request) : header[Prefix.Length..].Trim();
         if (string.IsNullOrEmpty(token))
         {
             return Task.FromResult(AuthenticateResult.NoResult());
@@ -46,7 +42,7 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
             return Task.FromResult(AuthenticateResult.Fail("The token is not valid."));
         }
 
-        return Task.FromResult(AuthenticateResult.Success(TicketOf(holder)));
+        return Task.FromResult(AuthenticateResult.Success(TicketOf(holder, usesCookie)));
     }
 
     /// <summary>Redirects page requests to the sign-in page, and returns 401 for all others.</summary>
@@ -86,17 +82,18 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
             .AddPolicy(FailoverPolicies.Operate, policy => policy.RequireRole(OperatorRole));
     }
 
-    /// <summary>A browser also sends the cookies of other clusters on the same host, after the one with the longest path.</summary>
-    private string? ReadCookie() => CookieHeaderValue.TryParseList(Context.Request.Headers.Cookie!, out var cookies)
-        ? cookies.Where(cookie => cookie.Name == Cookie).Select(cookie => Uri.UnescapeDataString(cookie.Value.AsSpan())).FirstOrDefault()
-        : null;
-
-    private static AuthenticationTicket TicketOf(TokenHolder holder)
+    private static AuthenticationTicket TicketOf(TokenHolder holder, bool usesCookie)
     {
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, holder.Name)], Scheme);
         if (holder.Operates)
         {
             identity.AddClaim(new Claim(ClaimTypes.Role, OperatorRole));
+        }
+
+        // Signing out would not remove a bearer token, such as one that a proxy adds.
+        if (usesCookie)
+        {
+            identity.AddClaim(new Claim(Permissions.SignOutClaim, ""));
         }
 
         return new AuthenticationTicket(new ClaimsPrincipal(identity), Scheme);

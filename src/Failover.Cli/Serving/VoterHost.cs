@@ -73,6 +73,7 @@ internal sealed class VoterHost : IAsyncDisposable
         });
         _app.MapFailover(DashboardPath.Prefix);
         SignInPage.Map(_app, Operators);
+        SignOutEndpoint.Map(_app);
         MetricsEndpoint.Map(_app, options.AllowsAnonymous);
         _app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = check => check.Tags.Contains("live") });
         _app.MapHealthChecks("/health/ready", new HealthCheckOptions { Predicate = check => check.Tags.Contains("ready") });

@@ -100,7 +100,9 @@ public sealed class PolicyResourceTests
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(host.GetAsync("/failover/elections/elsewhere", (TestScheme.Header, null))));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(host.PostAsync("/failover/members/n2/undrain", "{}", (TestScheme.Header, null))));
         var permissions = await OperatorHost.ReadAsync(await host.GetAsync("/failover/permissions", (TestScheme.Header, null)));
-        Assert.Equal("""{"seesAll":true,"operates":true,"changesVoters":true,"exceptElections":[],"exceptMembers":[]}""", permissions.GetRawText());
+        Assert.Equal(
+            """{"actor":"anonymous","canSignOut":false,"seesAll":true,"operates":true,"changesVoters":true,"exceptElections":[],"exceptMembers":[]}""",
+            permissions.GetRawText());
     }
 
     private static Task<OperatorHost> StartAsync(Action<AuthorizationPolicyBuilder> operate, Action<FailoverHttpOptions>? options = null) =>

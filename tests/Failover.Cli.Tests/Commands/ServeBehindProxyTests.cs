@@ -13,9 +13,9 @@ public sealed class ServeBehindProxyTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("/", "/", "/failover/", "", "failover", "failover/index.html", "failover/css/base.css", "sign-in")]
-    [InlineData("/a/ops/", "/", "/a/ops/failover/", "", "failover", "failover/css/base.css", "sign-in")]
-    [InlineData("/ops/", "/failover/", "/ops/", "", "css/base.css")]
+    [InlineData("/", "/", "/failover/", "", "failover", "failover/index.html", "failover/css/base.css", "sign-in", "sign-in/")]
+    [InlineData("/a/ops/", "/", "/a/ops/failover/", "", "failover", "failover/css/base.css", "sign-in", "sign-in/", "failover/sign-in/")]
+    [InlineData("/ops/", "/failover/", "/ops/", "", "css/base.css", "sign-in/")]
     public async Task A_browser_signs_in_below_any_path(string published, string target, string dashboard, params string[] entries)
     {
         using var folder = new TempDirectory();
@@ -45,7 +45,7 @@ public sealed class ServeBehindProxyTests
             Assert.Equal(dashboard, page.AbsolutePath);
             Assert.Contains("<title>Failover</title>", text, StringComparison.Ordinal);
             Assert.Equal(HttpStatusCode.OK, (await OpenAsync(new Uri(page, "js/main.js"), cookies)).Status);
-            Assert.StartsWith(published, Assert.Single(cookies.GetAllCookies()).Path + "/", StringComparison.Ordinal);
+            Assert.All(cookies.GetAllCookies(), cookie => Assert.StartsWith(published, cookie.Path + "/", StringComparison.Ordinal));
         }
 
         // Acts as the browser, which resolves redirects and stores cookies, and as the proxy, which replaces the path.
@@ -63,7 +63,7 @@ public sealed class ServeBehindProxyTests
             }
 
             return response.Headers.Location is { } next
-                ? await OpenAsync(new Uri(page, next), cookies)
+                ? await OpenAsync(new Uri(page, next), cookies, response.StatusCode == HttpStatusCode.TemporaryRedirect ? token : null)
                 : (page, response.StatusCode, await response.Content.ReadAsStringAsync(Cancelled));
         }
     }

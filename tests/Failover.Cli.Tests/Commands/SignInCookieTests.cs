@@ -18,14 +18,7 @@ public sealed class SignInCookieTests
     {
         using var folder = new TempDirectory();
         using var port = new ReservedPort();
-        await using var host = new VoterHost(new ServeOptions
-        {
-            Member = "n1",
-            Members = [KeyValuePair.Create("n1", $"127.0.0.1:{port.Number}")],
-            DataDirectory = folder.PathOf("data"),
-            Urls = ["http://127.0.0.1:0"],
-            Settings = [$"--Operators:alice={AlicesToken}", "--Logging:LogLevel:Default=None", "--Failover:WarmUp=false"],
-        });
+        await using var host = CreateHost(folder, port);
         await host.StartAsync(Token);
         using var browser = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false });
         browser.BaseAddress = new Uri(host.Urls.Single());
@@ -65,4 +58,51 @@ public sealed class SignInCookieTests
             return response.StatusCode;
         }
     }
+
+    [Fact]
+    public async Task Only_a_request_of_the_dashboard_signs_out()
+    {
+        using var folder = new TempDirectory();
+        using var port = new ReservedPort();
+        await using var host = CreateHost(folder, port);
+        await host.StartAsync(Token);
+        using var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri(host.Urls.Single()) };
+        using var form = new FormUrlEncodedContent([KeyValuePair.Create("token", AlicesToken)]);
+        using var signedIn = await browser.PostAsync("/sign-in", form, Token);
+
+        Assert.Equal(HttpStatusCode.NotFound, await SignOutAsync(HttpMethod.Get, "/failover/", "Sec-Fetch-Site", "same-origin"));
+        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "/failover/", "Sec-Fetch-Site", "same-site"));
+        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "/failover/", "Origin", $"http://127.0.0.1:{port.Number}"));
+        foreach (var page in new[] { "", "failover/", "/failover; domain=example/", new string('/', 257) })
+        {
+            Assert.Equal(HttpStatusCode.BadRequest, await SignOutAsync(HttpMethod.Post, page, "Sec-Fetch-Site", "same-origin"));
+        }
+
+        Assert.True(await CanSignOutAsync());
+        Assert.Equal(HttpStatusCode.NoContent, await SignOutAsync(HttpMethod.Post, "/failover/", "Origin", host.Urls.Single()));
+        Assert.Equal(HttpStatusCode.Unauthorized, (await Assert.ThrowsAsync<HttpRequestException>(CanSignOutAsync)).StatusCode);
+
+        browser.DefaultRequestHeaders.Authorization = new("Bearer", AlicesToken);
+        Assert.False(await CanSignOutAsync());
+
+        async Task<bool> CanSignOutAsync() => (bool)(await browser.GetFromJsonAsync<JsonNode>("/failover/permissions", Token))!["canSignOut"]!;
+
+        async Task<HttpStatusCode> SignOutAsync(HttpMethod method, string page, string header, string value)
+        {
+            using var request = new HttpRequestMessage(method, "/failover/sign-out");
+            request.Headers.Add("Failover-Page-Path", page);
+            request.Headers.Add(header, value);
+            using var response = await browser.SendAsync(request, Token);
+            return response.StatusCode;
+        }
+    }
+
+    private static VoterHost CreateHost(TempDirectory folder, ReservedPort port) => new(new ServeOptions
+    {
+        Member = "n1",
+        Members = [KeyValuePair.Create("n1", $"127.0.0.1:{port.Number}")],
+        DataDirectory = folder.PathOf("data"),
+        Urls = ["http://127.0.0.1:0"],
+        Settings = [$"--Operators:alice={AlicesToken}", "--Logging:LogLevel:Default=None", "--Failover:WarmUp=false"],
+    });
 }

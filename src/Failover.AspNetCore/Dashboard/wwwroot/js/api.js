@@ -27,12 +27,13 @@ export async function readOverview(query, last = null, timeout = READ_PATIENCE_M
   const headers = { Accept: 'application/json', ...(last?.tag ? { 'If-None-Match': last.tag } : {}) };
   const response = await ask(`overview?${parametersOf(query)}`, { headers }, timeout);
   const leaseRemainingMs = Number(response.headers.get('Failover-Lease-Remaining-Ms'));
+  const caller = response.headers.get('Failover-Caller');
   if (response.status === 304) {
-    return { ...last, leaseRemainingMs };
+    return { ...last, leaseRemainingMs, caller };
   }
   const overview = await answerOf(response);
   const members = overview.members.map(({ status, ...row }) => ({ ...status, ...row }));
-  return { ...overview, members, leaseRemainingMs, tag: response.headers.get('ETag') };
+  return { ...overview, members, leaseRemainingMs, caller, tag: response.headers.get('ETag') };
 }
 
 /** Reads the rows of all elections that match a selector. */
@@ -68,6 +69,15 @@ export async function act(path, body) {
       // A 401 would be reported as "nothing was done", but the first attempt may have been executed.
       throw retryError.status === 401 ? error : retryError;
     }
+  }
+}
+
+/** Deletes the cookies of the CLI's sign-in. The member needs the page's path for that, which a proxy may have changed. */
+export async function signOut() {
+  const response = await ask('sign-out', { method: 'POST', headers: { 'Failover-Page-Path': location.pathname } }, READ_PATIENCE_MS);
+  if (response.status !== 204) {
+    const problem = await response.json().catch(() => null);
+    throw new ApiError(response.status, problem?.detail ?? `status ${response.status}`);
   }
 }
 

@@ -10,13 +10,14 @@ import { h, update } from './dom.js';
 import { displayName } from './keys.js';
 import { Live } from './live.js';
 import { findMembers, memberTable } from './members.js';
-import { learn, mayOperate, mayOperateAny } from './permissions.js';
+import { forgetUser, learn, mayOperate, mayOperateAny, userOf } from './permissions.js';
 import { drawPicture } from './picture.js';
 import { Selection, selectionBar } from './selection.js';
 import { electionTable, pageButtons, stateFilters } from './table.js';
 import { Times } from './times.js';
 import { toast } from './toasts.js';
 import { clusterName, totalTiles } from './totals.js';
+import { showUser } from './user.js';
 import { endVacancies, vacancyLines } from './vacancies.js';
 import { readView, shareable, writeView } from './view.js';
 import { count, keepNames, sentence } from './words.js';
@@ -51,8 +52,16 @@ const live = new Live({
     details: [...openElections, watchedElection() ?? ''].join(),
   }),
   status: take,
-  lost: error => connection.lost(error),
+  lost: lose,
 });
+
+function lose(error) {
+  connection.lost(error);
+  if (error.status === 401 || error.status === 403) {
+    forgetUser();
+    showUser(null);
+  }
+}
 
 function take(next) {
   const before = status;
@@ -81,6 +90,7 @@ function take(next) {
 function draw() {
   const focused = document.activeElement;
   update(at('cluster-id'), clusterName(status));
+  showUser(userOf(status));
   update(at('vacancies'), vacancyLines(status));
   update(at('totals'), totalTiles(status));
   drawElections();

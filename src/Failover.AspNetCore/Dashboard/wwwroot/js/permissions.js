@@ -5,25 +5,43 @@ import { read } from './api.js';
 const LONGEST_MS = 60_000;
 
 let known = { seesAll: true, operates: true, changesVoters: true, exceptElections: [], exceptMembers: [] };
+let knownCaller;
 let askedFor = null;
 let askedAt = 0;
 
-/** Asks again where elections have come, and after a while; gives whether there was an answer. */
-export async function learn({ totals, members }) {
-  const subject = `${totals.elections} ${members.length}`;
+/** Reads the permissions again if the cluster or the caller has changed, and after a while. Returns whether it has read them. */
+export async function learn({ totals, members, caller }) {
+  const subject = `${totals.elections} ${members.length} ${caller}`;
   if (subject === askedFor && performance.now() - askedAt < LONGEST_MS) {
     return false;
   }
   askedFor = subject;
   askedAt = performance.now();
   try {
-    known = await read('permissions');
+    const permissions = await read('permissions');
+    if (subject !== askedFor) {
+      return false; // A later request has replaced this one.
+    }
+    known = permissions;
+    knownCaller = caller;
     return true;
   } catch {
     askedFor = null; // With the next status again.
     return false;
   }
 }
+
+// The caller is the user of the view policy. If commands use another login, a change of that one does not show in the status.
+window.addEventListener('focus', () => { askedAt = -Infinity; });
+
+/** Records that the member no longer admits the caller. */
+export function forgetUser() {
+  knownCaller = undefined;
+  askedFor = null;
+}
+
+/** The `actor` and `canSignOut` of a status's caller, or null until they have been read. */
+export const userOf = ({ caller }) => (caller === knownCaller ? known : null);
 
 /** Whether every election is shown. */
 export const seesAll = () => known.seesAll;
