@@ -23,5 +23,6 @@ internal static class OpenNetworkRule
 
     private static string DescribeTls(FailoverOptions options, string subjects, ConfigurationProblems problems) => options.Tls.IsConfigured
         ? $"Set {problems.Key("Tls:Mode")} to {TlsMode.Required} once all members use TLS"
-        : $"Configure certificates ({problems.Key("Tls")}; 'failover certs {subjects} --cluster-id {options.ClusterId}' creates them)";
+        : $"Configure certificates from one CA on all members ({problems.Key("Tls")}; " +
+            $"'failover certs {subjects} --cluster-id {options.ClusterId}' creates this member's)";
 }

@@ -29,7 +29,7 @@ internal static class PrintedAdvice
         var exitCode = await tool.RunAsync([.. Find(error, "'failover (certs [^']+)'").Split(' '), "--out", folder]);
         Assert.True(exitCode == 0, tool.Error.Text);
 
-        var section = Find(error, @"Configure certificates \((\S+);");
+        var section = Find(error, @"on all members \((\S+);");
         using var files = JsonDocument.Parse(Find(tool.Out.Text, "\"Tls\": (.+)"));
         return [.. files.RootElement.EnumerateObject().Select(file => $"--{section}:{file.Name}={Path.Combine(folder, $"{file.Value}")}")];
     }

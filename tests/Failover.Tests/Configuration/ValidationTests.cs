@@ -119,7 +119,8 @@ public sealed class ValidationTests
         [
             "Failover:TrustNetwork = False: other machines can reach Failover:Members:n1 ('10.0.0.1:7000'), Failover:Members:n2 ('db:7000'), " +
             "and members without certificates neither encrypt nor authenticate. " +
-            "Configure certificates (Failover:Tls; 'failover certs n1=10.0.0.1 n2=db n3=127.0.0.1 --cluster-id failover' creates them), " +
+            "Configure certificates from one CA on all members (Failover:Tls; " +
+            "'failover certs n1=10.0.0.1 n2=db n3=127.0.0.1 --cluster-id failover' creates this member's), " +
             "use loopback addresses, or set this to true if only members can reach these ports.",
         ],
         OptionsTester.Errors(
