@@ -47,7 +47,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         }
 
         options.IsJoinPresent |= children.Any(child => IsKey(child.Key, nameof(options.Join)));
-        RejectMembersWithoutVoters(section.GetSection(nameof(options.Members)), options);
+        options.HasMembersValue |= children.Any(child => IsKey(child.Key, nameof(options.Members)) && HasValue(child));
     }
 
     /// <summary>Whether a section or any key below it has a value.</summary>
@@ -61,16 +61,6 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         if (problems.Messages.Count > errors)
         {
             options.RejectedSettings.Add(setting.Key);
-        }
-    }
-
-    /// <summary>A list of variables that are not set leaves only its commas, which must not start a cluster of one.</summary>
-    private void RejectMembersWithoutVoters(IConfigurationSection members, FailoverOptions options)
-    {
-        if (options is { Members.Count: 0, Join.Count: 0, AreVotersRejected: false } && HasValue(members))
-        {
-            problems.Add(members.Key, members.Value, $"contains no usable voter. {ListAdvice(members.Key)}");
-            options.RejectedSettings.Add(members.Key);
         }
     }
 

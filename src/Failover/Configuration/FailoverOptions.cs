@@ -245,6 +245,9 @@ public sealed class FailoverOptions
     /// <summary>Whether this member was meant to join a cluster, but has no address of one.</summary>
     internal bool IsJoinEmpty => IsJoinPresent && Join.Count == 0 && Members.Count == 0;
 
+    /// <summary>Whether the configuration has a value in <see cref="Members"/>, which need not contain a voter.</summary>
+    internal bool HasMembersValue { get; set; }
+
     /// <summary>The top-level settings for which the configuration has a value that could not be read, and was left out.</summary>
     internal HashSet<string> RejectedSettings { get; } = new(StringComparer.OrdinalIgnoreCase);
 

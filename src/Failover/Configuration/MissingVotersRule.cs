@@ -8,6 +8,14 @@ internal static class MissingVotersRule
 {
     public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
     {
+        // A list of variables that are not set leaves only its commas. That must not start a cluster of one, even in a trial.
+        if (options is { HasMembersValue: true, HasChosenVoters: false })
+        {
+            problems.Add(
+                nameof(options.Members), "", "contains no usable voter. List the voters (n1=host1:7101,n2=host2:7101,n3=host3:7101).");
+            return;
+        }
+
         var (join, members) = (problems.Key(nameof(options.Join)), problems.Key(nameof(options.Members)));
         var fix = options.IsHostedByCli
             ? "Pass the addresses of the voters in --join, or list all voters in --members"

@@ -16,7 +16,7 @@ internal static class UnboundSectionRule
         }
 
         // The section was read, and its value has its own error.
-        if (options.AreVotersRejected || options.IsJoinPresent)
+        if (options.IsJoinPresent || options.HasMembersValue)
         {
             return null;
         }

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text;
+using Failover.Configuration;
+using Failover.Testing;
 using Microsoft.Extensions.Configuration.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -94,7 +96,6 @@ public sealed class AddressListTests
     [InlineData("Members", "{ n1: host1:7101 }", "cannot contain a JSON or YAML list")]
     [InlineData("MEMBERS", "\"n1=host1:7101\"", "the quotes are part of the value")]
     [InlineData("Members:n1", "\"host1:7101\"", "the quotes are part of the value")]
-    [InlineData("Members", ",,", "contains no usable voter")]
     public void A_malformed_list_is_the_only_error(string key, string value, string cause)
     {
         (string, string?)[][] others = [[], [("Member", "n1")], [("Member", "n1"), ("Witness", "true"), ("ListenAddress", "*:7101")]];
@@ -109,6 +110,26 @@ public sealed class AddressListTests
 
             Assert.Contains(cause, Assert.Single(OptionsTester.Errors(host.Services)), StringComparison.Ordinal);
         }));
+    }
+
+    [Fact]
+    public void A_list_of_commas_is_rejected_unless_something_else_chooses_the_voters()
+    {
+        var error = Assert.Single(OptionsTester.Errors(("Members", ",,")));
+        Assert.StartsWith("Failover:Members = '': contains no usable voter.", error, StringComparison.Ordinal);
+
+        Action<IServiceCollection>[] overrides =
+        [
+            services => services.UseClusterOfOne(),
+            services => services.AddFailover(options => options.Join.Add("127.0.0.1:7101")),
+            services => services.AddFailover(options => (options.Member, options.Members["n1"]) = ("n1", "127.0.0.1:7101")),
+        ];
+        Assert.All(overrides, choose =>
+        {
+            using var host = OptionsTester.Build(
+                OptionsTester.Source(("Members", ",,")), builder => choose(builder.Services.AddFailover(builder.Configuration).Services));
+            Assert.Empty(host.Services.GetRequiredService<ClusterSettings>().Advice);
+        });
     }
 
     [Fact]
