@@ -69,10 +69,15 @@ internal static partial class SecretMask
     private static partial Regex Credential();
 
     /// <summary>
-    /// The user information of a URL whose password contains a slash. A port or an IPv6 address shows that the slash begins a path instead.
+    /// The user information of a URL whose password contains a slash. A port, a list of hosts with ports, or an IPv6 address shows
+    /// that the slash begins a path instead.
     /// </summary>
     [GeneratedRegex(
-        $@"(?<=://) (?>(?:(?![/:\[]){UserCharacter})*) : (?![0-9]+/) (?>{UserCharacter}*) @ (?:(?>(?:(?!/){UserCharacter})*)@)*", Options)]
+        $"""
+        (?<=://) (?>(?:(?![/:\[]){UserCharacter})*) : (?!(?>[0-9]+ (?:,[\w.-]+:[0-9]+)*)/)
+        (?>{UserCharacter}*) @ (?:(?>(?:(?!/){UserCharacter})*)@)*
+        """,
+        Options)]
     private static partial Regex UserWithSlashInPassword();
 
     [GeneratedRegex($"(?<=key[ ]*=){AssignedValue}", Options)]
