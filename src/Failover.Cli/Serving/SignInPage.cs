@@ -64,11 +64,13 @@ internal static class SignInPage
 
         // After a trailing slash, the cookie's directory would be this page alone.
         var path = context.Request.Path;
-        if (!path.Value!.EndsWith('/'))
+        if (path.Value!.EndsWith('/'))
         {
-            TokenCookie.Set(context, token);
+            PostAgain(context, $"../{Name}");
+            return;
         }
 
+        TokenCookie.Set(context, token);
         if (path == InsideDashboard)
         {
             context.Response.StatusCode = StatusCodes.Status303SeeOther;
@@ -78,8 +80,13 @@ internal static class SignInPage
 
         // The cookie of the dashboard's directory takes precedence, and may be an earlier user's. Only a response from that directory can
         // replace it behind any proxy, so the browser must post the form there as well.
+        PostAgain(context, DashboardPath.LinkFrom(path, Name));
+    }
+
+    private static void PostAgain(HttpContext context, string location)
+    {
         context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
-        context.Response.Headers.Location = DashboardPath.LinkFrom(path, Name);
+        context.Response.Headers.Location = location;
     }
 
     private static Task ShowAsync(HttpContext context, int status, string message)
