@@ -13,7 +13,7 @@ public sealed class GroupKeyTests
     private const string LongList = "ONE KEY, WHICH HAS COMMAS,  AND IS TOO LONG TO BE STORED";
 
     private static readonly string[] Keys =
-        ["acme", "Acme", "cus_NffrFeUfNV2Hib", "*", "a/b c", LongKey, "Globex, Inc.", "Orders, Ltd.", LongList];
+        ["acme", "Acme", "cus_NffrFeUfNV2Hib", "*", "a/b c", LongKey, "Globex, Inc.", "Orders, Ltd.", "orders, orders desk", LongList];
 
     [Theory]
     [InlineData("acme", 1)]
@@ -80,6 +80,8 @@ public sealed class GroupKeyTests
     [InlineData("tenant[\"Globex, Inc.\"]", "Globex, Inc.")]
     [InlineData("tenant~Globex, Inc.", "Globex, Inc.")]
     [InlineData(LongList, LongList)]
+    [InlineData($"{LongKey}, ", LongKey)]
+    [InlineData("globex, ,", "Globex, Inc.")]
     [InlineData("tenant~acme, tenant~_41cme", "acme", "Acme")]
     public async Task The_search_finds_keys(string text, params string[] keys)
     {
@@ -88,6 +90,15 @@ public sealed class GroupKeyTests
         var found = await NamesAsync(host, $"overview/selection?name={Uri.EscapeDataString(text)}", OperatorHost.Operator);
 
         Assert.Equal(keys.Select(NameOf), found);
+    }
+
+    /// <summary>A command applies to everything that the search shows.</summary>
+    [Fact]
+    public async Task A_list_of_existing_names_selects_no_key_that_contains_its_text()
+    {
+        await using var host = await StartAsync();
+
+        Assert.Equal(["orders"], await NamesAsync(host, "overview/selection?name=orders,%20ORDERS", OperatorHost.Operator));
     }
 
     [Fact]
