@@ -31,6 +31,23 @@ public sealed class HistoryWordingTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task A_current_vacancy_whose_start_is_known_is_shown_with_its_duration()
+    {
+        chromium.Require();
+        await using var cluster = new SmallCluster(failover => failover.AddElection(Name));
+        await cluster.StartAsync([Name], "web2");
+        await cluster.ExecuteAsync(new OperatorCommand.DrainMember("n1", By("ann")));
+        await cluster.Members.WaitForLeaderAsync(Name, afterTerm: 1);
+        await cluster.Members.CrashAsync("web2");
+        await Eventually.TrueAsync(() => cluster.Operations.FindElection(Name) is { Leader: null, DetectionMs: not null });
+        var page = await cluster.OpenAsync(chromium);
+
+        var known = new Regex(@"^No leader for (?!at least)");
+        await Expect(page.Row(Name).Locator(".sparkline .gap title")).ToHaveTextAsync([known, known]);
+        cluster.View.AssertClean();
+    }
+
+    [Fact]
     public async Task A_resignation_ends_a_leadership_and_an_approval_labels_the_proposed_member()
     {
         chromium.Require();

@@ -23,6 +23,9 @@ internal sealed record ElectionRow
 
     public required DateTimeOffset Since { get; init; }
 
+    [Description("Whether 'since' includes the time that it took to detect the leader's failure.")]
+    public required bool IncludesDetection { get; init; }
+
     public required VacancyCause Cause { get; init; }
 
     [Description("The cause of the vacancy with the last leader's name, such as 'web1 crashed'; null if there is a leader.")]
@@ -56,6 +59,7 @@ internal sealed record ElectionRow
         Term = election.Term,
         Leader = election.Leader?.Member,
         Since = VacancyTime.Since(election),
+        IncludesDetection = election.DetectionMs is not null,
         Cause = election.Cause,
         Vacancy = election.Leader is null ? VacancySummary.CauseOf(election, drained) : null,
         WhyVacant = election.WhyVacant,

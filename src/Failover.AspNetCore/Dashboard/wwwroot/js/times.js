@@ -83,7 +83,7 @@ const vacancy = (from, to, record) => ({
   to,
   why: causeOf(record.cause),
   isPlanned: PLANNED_CAUSES.includes(record.cause) && to - from <= MAX_PLANNED_VACANCY_MS,
-  isLowerBound: isDetectionUnknown(record),
+  isLowerBound: !record.includesDetection && isDetectionUnknown(record),
 });
 
 // The majority was lost at some time between the last contact and the first report, so that interval is unknown.
