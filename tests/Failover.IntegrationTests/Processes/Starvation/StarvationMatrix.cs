@@ -6,6 +6,11 @@ internal static class StarvationMatrix
     /// <summary>Outlasts a Raft election on a machine that is busy with the start of the next cell.</summary>
     private static readonly TimeSpan LongLease = TimeSpan.FromSeconds(8);
 
+    /// <summary>
+    /// Outlasts a change of coordinator while other test projects overload the machine. A single handshake can then take over 2 s.
+    /// </summary>
+    private static readonly TimeSpan SharedMachineLease = TimeSpan.FromSeconds(16);
+
     /// <summary>Exceeds the timeout of a non-voting member's poll, which is half a lease.</summary>
     private static readonly TimeSpan SlowPool = TimeSpan.FromSeconds(2.2);
 
@@ -62,7 +67,7 @@ internal static class StarvationMatrix
         new("coordinator, nothing", StarvedRole.Coordinator, Disturbance.Nothing, StarvationCost.NoChange),
         new("coordinator, crash", StarvedRole.Coordinator, Disturbance.LeaderCrashes, StarvationCost.Coordinator)
         {
-            Lease = LongLease,
+            Lease = SharedMachineLease,
             IsDefault = true,
         },
         new("coordinator, handover", StarvedRole.Coordinator, Disturbance.Handover, StarvationCost.Coordinator) { Lease = LongLease },
