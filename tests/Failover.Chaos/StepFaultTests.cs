@@ -1,5 +1,7 @@
 using Failover.Chaos.CommandLine;
 using Failover.Chaos.Faults;
+using Failover.Chaos.Plans;
+using Failover.Chaos.Rounds;
 
 namespace Failover.Chaos;
 
@@ -14,6 +16,13 @@ public sealed class StepFaultTests(ITestOutputHelper output)
 
         Assert.Equal(StepNemesis.Steps, StepNemesis.Steps.Select(_ => nemesis.NextStep(hooks)).Order());
     }
+
+    [Fact]
+    public void A_round_that_must_reach_a_snapshot_has_operators_with_any_seed() => Assert.All(Enumerable.Range(1, 10), seed =>
+    {
+        Assert.NotNull(new RoundSettings(FaultGroup.Steps, seed, TimeSpan.Zero).Approvals);
+        Assert.NotNull(new RoundSettings(FaultGroup.Signals, seed, TimeSpan.Zero) { Also = [FaultGroup.Steps] }.Approvals);
+    });
 
     [LongTheory]
     [InlineData("DieAtStep")]

@@ -10,7 +10,7 @@ internal sealed record RoundSettings(FaultGroup Group, int Seed, TimeSpan Length
 {
     private const int MaxApprovals = 2;
 
-    /// <summary>One in this many rounds of each group has no operators, to measure the cost of the fault alone.</summary>
+    /// <summary>One in this many rounds has no operators, to measure the cost of the fault alone.</summary>
     private const int OneWithoutOperators = 5;
 
     /// <summary>Additional groups that each inject one fault into the same cluster.</summary>
@@ -25,5 +25,9 @@ internal sealed record RoundSettings(FaultGroup Group, int Seed, TimeSpan Length
     /// </summary>
     public int? Approvals => HasOperators ? (int)((uint)Seed % (MaxApprovals + 1)) : null;
 
-    private bool HasOperators => OnlyFault is null && Group != FaultGroup.Load && (uint)Seed % OneWithoutOperators != 0;
+    private bool HasOperators =>
+        OnlyFault is null && Group != FaultGroup.Load && (NeedsGrowingLog || (uint)Seed % OneWithoutOperators != 0);
+
+    /// <summary>Only the operators' commands append enough entries to reach the failpoints of a snapshot.</summary>
+    private bool NeedsGrowingLog => Group == FaultGroup.Steps || Also.Contains(FaultGroup.Steps);
 }
