@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 
@@ -12,14 +13,25 @@ internal sealed class ManualTime : FakeTimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        var timer = new StartedTimer(base.CreateTimer(callback, state, dueTime, period), dueTime);
+        var hasFired = new StrongBox<bool>();
+        var inner = base.CreateTimer(
+            argument =>
+            {
+                Volatile.Write(ref hasFired.Value, true);
+                callback(argument);
+            },
+            state,
+            dueTime,
+            period);
+        var timer = new StartedTimer(inner, dueTime, period, hasFired);
         _created.Enqueue(timer);
         _timers.Writer.TryWrite(timer);
         return timer;
     }
 
-    /// <summary>Returns whether a timer was created with exactly this due time, and has not been disposed.</summary>
-    public bool HasTimer(TimeSpan dueTime) => _created.Any(timer => timer.DueTime == dueTime && !timer.IsDisposed);
+    /// <summary>Returns whether a timer was created with exactly this due time, and has neither expired nor been disposed.</summary>
+    /// <remarks>A delay that expires before <c>Task.Delay</c> has returned is disposed only later, and must not be passed twice.</remarks>
+    public bool HasTimer(TimeSpan dueTime) => _created.Any(timer => timer.DueTime == dueTime && !timer.IsDisposed && !timer.IsExpired);
 
     /// <summary>Waits until a timer with exactly this due time is running, and lets it expire.</summary>
     public async Task PassAsync(TimeSpan dueTime)
@@ -40,15 +52,22 @@ internal sealed class ManualTime : FakeTimeProvider
         while (timer.DueTime != dueTime || timer.IsDisposed);
     }
 
-    private sealed class StartedTimer(ITimer inner, TimeSpan dueTime) : ITimer
+    private sealed class StartedTimer(ITimer inner, TimeSpan dueTime, TimeSpan period, StrongBox<bool> hasFired) : ITimer
     {
         private volatile bool _isDisposed;
+        private volatile bool _firesOnce = period == Timeout.InfiniteTimeSpan;
 
         public TimeSpan DueTime => dueTime;
 
         public bool IsDisposed => _isDisposed;
 
-        public bool Change(TimeSpan dueTime, TimeSpan period) => inner.Change(dueTime, period);
+        public bool IsExpired => _firesOnce && Volatile.Read(ref hasFired.Value);
+
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            _firesOnce = false;
+            return inner.Change(dueTime, period);
+        }
 
         public void Dispose()
         {
