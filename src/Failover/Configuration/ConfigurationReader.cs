@@ -18,6 +18,8 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     /// <summary>After this many errors, no more of many elections are searched for unknown keys, because each search is slow.</summary>
     private const int MaxErrors = 20;
 
+    private const string ApprovalsKey = $"{nameof(ElectionOptions.Promotion)}:{nameof(PromotionOptions.Approvals)}";
+
     private const string QuotesProblem = "the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.";
 
     /// <summary>The values that the binder can read, by their key below the section.</summary>
@@ -37,7 +39,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         {
             if (IsKey(child.Key, nameof(options.Elections)) && child.GetChildren().ToArray() is [_, ..] elections)
             {
-                WarnIfValueIsIgnored(child.Key, child, elections[0], isList: false);
+                WarnIfValueIsIgnored(child.Key, child, elections[0]);
                 BindElections(child, elections, options);
             }
             else
@@ -79,6 +81,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
             {
                 var name = spelling.Of(key)[(parent.Key.Length + 1)..];
                 options.Elections.TryAdd(name, new ElectionOptions());
+                options.Elections[name].Promotion.HasApprovalsKey |= _values.ContainsKey($"{key}:{ApprovalsKey}");
                 Take(below => below[(key.Length + 1)..]).Bind(options.Elections[name]);
             }
         }
@@ -115,14 +118,14 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     private void InspectSection(string key, IConfigurationSection node, Type type)
     {
         var isList = type == typeof(IList<string>) || IsKey(key, nameof(FailoverOptions.Members));
-        if (node.GetChildren().ToArray() is [var first, ..] children)
+        if (isList && !string.IsNullOrWhiteSpace(node.Value))
         {
-            WarnIfValueIsIgnored(key, node, first, isList);
-            Inspect(children, type, key);
+            InspectList(key, node, node.Value);
         }
-        else if (isList && MemberEntry.Split(node.Value).Length > 0)
+        else if (node.GetChildren().ToArray() is [var first, ..] children)
         {
-            InspectList(key, node.Value!);
+            WarnIfValueIsIgnored(key, node, first);
+            Inspect(children, type, key);
         }
         else if (!isList && !string.IsNullOrEmpty(node.Value))
         {
@@ -131,14 +134,11 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         }
     }
 
-    private void WarnIfValueIsIgnored(string key, IConfigurationSection node, IConfigurationSection child, bool isList)
+    private void WarnIfValueIsIgnored(string key, IConfigurationSection node, IConfigurationSection child)
     {
         if (!string.IsNullOrWhiteSpace(node.Value))
         {
-            problems.Warn(
-                key,
-                isList ? node.Value : "…",
-                $"is ignored, because keys below it are also set, such as {child.Path}. Use only one form.");
+            problems.Warn(key, "…", $"is ignored, because keys below it are also set, such as {child.Path}. Use only one form.");
         }
     }
 
@@ -187,9 +187,26 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     }
 
     /// <summary>Treats the single value of a list as its only entry, which may hold several items.</summary>
-    private void InspectList(string key, string value)
+    /// <remarks>
+    /// .NET keeps both the value of one source and the keys of another. Preferring either could put the member into the wrong cluster.
+    /// </remarks>
+    private void InspectList(string key, IConfigurationSection node, string value)
     {
-        if (IsQuoted(key, value))
+        if (node.GetChildren().FirstOrDefault(HasValue) is { } entry)
+        {
+            problems.Add(
+                key,
+                value,
+                $"cannot be combined with the keys below it, such as {entry.Path}. In each source that sets this list, replace such " +
+                "keys, or a JSON array or object, with the complete list as one value, because the last source replaces the others. " +
+                ListAdvice(key));
+        }
+        else if (MemberEntry.Split(value) is [])
+        {
+            // Only the commas between unset variables are left. The rules for missing voters report that.
+            return;
+        }
+        else if (IsQuoted(key, value))
         {
             problems.Add(key, value, QuotesProblem);
         }
@@ -207,9 +224,12 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         }
     }
 
-    private static string ListAdvice(string key) => IsKey(key, nameof(FailoverOptions.Members))
-        ? "Separate the voters with commas: n1=host1:7101,n2=host2:7101,n3=host3:7101"
-        : "Separate the addresses with commas: host1:7101,host2:7101,host3:7101";
+    private static string ListAdvice(string key) => key switch
+    {
+        _ when IsKey(key, nameof(FailoverOptions.Members)) => "Separate the voters with commas: n1=host1:7101,n2=host2:7101,n3=host3:7101",
+        _ when IsKey(key, nameof(FailoverOptions.Join)) => "Separate the addresses with commas: host1:7101,host2:7101,host3:7101",
+        _ => "Separate the names with commas: n4,n5",
+    };
 
     private static bool IsKey(string key, string name) => key.Equals(name, StringComparison.OrdinalIgnoreCase);
 

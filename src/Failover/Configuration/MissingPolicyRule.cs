@@ -11,7 +11,7 @@ internal static class MissingPolicyRule
         var mistakes =
             from election in options.Elections
             where options.IsCandidateOf(election.Value) && !election.Value.Promotion.IsPolicySet
-            let setting = IgnoredSettings.FindApprovalSetting(election.Value.Promotion)
+            let setting = FindApprovalSetting(election.Value.Promotion)
             where setting is not null
             group election.Key by setting;
 
@@ -26,4 +26,9 @@ internal static class MissingPolicyRule
                 $"remove {alike.Key}, or set {policy} to {PromotionPolicy.AutomaticName}.");
         }
     }
+
+    /// <summary>One approval is the default, but whoever writes it into the settings expects promotions to wait for it.</summary>
+    private static string? FindApprovalSetting(PromotionOptions promotion) => promotion is { HasApprovalsKey: true, Approvals: 1 }
+        ? nameof(promotion.Approvals)
+        : IgnoredSettings.FindApprovalSetting(promotion);
 }

@@ -64,13 +64,34 @@ public sealed class AddressListTests
         Assert.True(OptionsTester.Accept(("Join", ""), ("Join:0", "127.0.0.1:7101")).StartsAsNonVoter);
     }
 
-    [Fact]
-    public void A_single_value_alongside_list_entries_is_ignored_with_a_warning()
+    [Theory]
+    [InlineData("Join", "127.0.0.1:7109", "0", "127.0.0.1:7101", "host1:7101,host2:7101,host3:7101")]
+    [InlineData("Join", ",,", "0", "127.0.0.1:7101", "host1:7101,host2:7101,host3:7101")]
+    [InlineData("Members", "n1=127.0.0.1:7101,n2=127.0.0.1:7102", "n2", "127.0.0.1:7202", "n1=host1:7101,n2=host2:7101,n3=host3:7101")]
+    [InlineData("Tls:JoiningMembers", "n4", "0", "n5", "n4,n5")]
+    public void A_single_value_alongside_keys_is_the_only_error(string list, string value, string key, string entry, string example)
     {
-        var settings = OptionsTester.Accept(("Join", "127.0.0.1:7109"), ("Join:0", "127.0.0.1:7101"));
+        var error = Assert.Single(OptionsTester.Errors((list, value), ($"{list}:{key}", entry)));
+
+        Assert.StartsWith(
+            $"Failover:{list} = '{value}': cannot be combined with the keys below it, such as Failover:{list}:{key}. In each source that " +
+            "sets this list, replace such keys, or a JSON array or object, with the complete list as one value, because the last source " +
+            "replaces the others.",
+            error,
+            StringComparison.Ordinal);
+        Assert.EndsWith(example, error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1:7101", "")]
+    [InlineData("127.0.0.1:7101", null)]
+    [InlineData(" ", "127.0.0.1:7101")]
+    public void A_blank_value_or_key_does_not_conflict_with_the_other_form(string value, string? entry)
+    {
+        var settings = OptionsTester.Accept(("Join", value), ("Join:0", entry));
 
         Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101)], settings.InitialVoters.Join);
-        Assert.StartsWith("Failover:Join = '127.0.0.1:7109' is ignored", Assert.Single(settings.Advice), StringComparison.Ordinal);
+        Assert.Empty(settings.Advice);
     }
 
     [Theory]

@@ -65,6 +65,26 @@ public sealed class MissingPolicyTests
         });
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(60)]
+    public void One_approval_in_the_settings_is_rejected_like_two(int elections)
+    {
+        Assert.Equal(ErrorsWith("2"), ErrorsWith("1"));
+
+        IEnumerable<string> ErrorsWith(string approvals) => OptionsTester.Errors(
+            [.. Enumerable.Range(1, elections).Select(number => ($"ELECTIONS:e{number}:PROMOTION:approvals", (string?)approvals))]);
+    }
+
+    [Fact]
+    public void One_approval_is_accepted_in_code_or_with_a_policy()
+    {
+        using var host = Build(services => services.AddFailover().AddElection("orders", orders => orders.Promotion.Approvals = 1));
+
+        Assert.Empty(host.Services.GetRequiredService<ClusterSettings>().Advice);
+        Assert.Empty(OptionsTester.Accept((Approvals.Item1, "1"), ("Elections:orders:Promotion:Policy", "automatic")).Advice);
+    }
+
     [Fact]
     public void An_empty_policy_is_not_a_choice() => Assert.Contains(
         "Promotion:Policy = '': is not a policy",
