@@ -98,6 +98,7 @@ public sealed class TestCluster : IAsyncDisposable
         _configure(builder.Services.AddFailover(options =>
         {
             options.Member = name;
+            options.IsInTestCluster = true;
             configureMembership(options);
             _options(options);
         }));

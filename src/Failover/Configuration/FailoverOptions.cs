@@ -260,6 +260,9 @@ public sealed class FailoverOptions
     /// <summary>Whether the testing kit has replaced the configured cluster, so that the missing voters are intended.</summary>
     internal bool IsStandaloneForTest { get; private set; }
 
+    /// <summary>Whether this member belongs to a <c>TestCluster</c>, which does not read the application's configuration.</summary>
+    internal bool IsInTestCluster { get; set; }
+
     /// <summary>Whether this member is <c>failover serve</c> or <c>run</c>, so that errors name their options.</summary>
     internal bool IsHostedByCli { get; set; }
 

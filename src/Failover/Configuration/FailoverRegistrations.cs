@@ -6,14 +6,19 @@ namespace Failover.Configuration;
 /// <summary>Stores the calls of <c>AddFailover</c> and its builder until the host starts, so that their order does not matter.</summary>
 internal sealed class FailoverRegistrations
 {
+    public const string DefaultSection = "Failover";
+
     private readonly List<Action<FailoverOptions>> _elections = [];
     private readonly List<Action<FailoverOptions, IConfigurationRoot?>> _configurations = [];
     private readonly List<string> _configurationMessages = [];
     private readonly HashSet<string> _rejectedKeys = new(StringComparer.OrdinalIgnoreCase);
     private readonly List<string> _warnings = [];
 
-    /// <summary>The path of the first configuration section, for messages.</summary>
-    public string SectionPath { get; private set; } = "Failover";
+    /// <summary>The path of the last configuration section, for messages.</summary>
+    public string SectionPath { get; private set; } = DefaultSection;
+
+    /// <summary>Whether one of the configuration sections is <see cref="DefaultSection"/>.</summary>
+    public bool ReadsDefaultSection { get; private set; }
 
     /// <summary>The errors in the keys and values of the configuration.</summary>
     public IReadOnlyList<string> ConfigurationMessages => _configurationMessages;
@@ -59,9 +64,12 @@ internal sealed class FailoverRegistrations
     /// <summary>Those of the <see cref="ElectionNames"/> that were added as an ordinary election.</summary>
     public HashSet<string> OrdinaryNames { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns the names of the elections that the options define, and that no registration mentions.</summary>
+    /// <summary>
+    /// Returns the names of the elections that the options define, and that the code neither declares nor has a leader service for. A
+    /// handler does not count, because an observer has one as well.
+    /// </summary>
     public IEnumerable<string> FindUnmentioned(FailoverOptions options) =>
-        options.Elections.Keys.Except(ElectionNames.Concat(Uses.Select(use => use.Election)), StringComparer.OrdinalIgnoreCase);
+        options.Elections.Keys.Except(ElectionNames.Concat(LeaderServices.Select(use => use.Election)), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Registers the defaults of an election, a set or a group, which the configuration overrides.</summary>
     public void AddElection(string name, Action<ElectionOptions>? configure)
@@ -84,8 +92,9 @@ internal sealed class FailoverRegistrations
     /// <summary>Registers a configuration section. For a root configuration, the section <c>Failover</c> is used.</summary>
     public void AddConfiguration(IConfiguration configuration)
     {
-        var section = configuration as IConfigurationSection ?? configuration.GetSection("Failover");
+        var section = configuration as IConfigurationSection ?? configuration.GetSection(DefaultSection);
         SectionPath = section.Path;
+        ReadsDefaultSection |= section.Path.Equals(DefaultSection, StringComparison.OrdinalIgnoreCase);
         _configurations.Add((options, root) =>
         {
             var problems = new ConfigurationProblems(section.Path);

@@ -28,13 +28,12 @@ internal static class UnusedElectionRule
             return;
         }
 
-        // The Candidate setting is not suggested. In a shared file it would also apply to the worker, and nothing would do the work.
         problems.AddForSection(
             $"Elections:{first}",
             $"no call of AddElection declares {NameList.Of(unused)}, so this process could lead without doing the work. " +
             $"{DescribeDeclared(registrations)} After a rename or a typo, move the settings to the right name, or delete them. " +
-            $"If another program does the work, call AddElection(\"{first}\", e => e.Candidate = false). " +
-            $"If this one does, call AddElection(\"{first}\").");
+            "For a rename, first stop every process that uses the old name, or the work will run under both names. " +
+            ElectionAdvice.Declare(first));
     }
 
     /// <summary>Any other name has its own error, which a call of <c>AddElection</c> would not fix.</summary>

@@ -1,5 +1,7 @@
+using System.Text.RegularExpressions;
 using Failover.Configuration;
 using Failover.Testing;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -23,6 +25,8 @@ public sealed class ApplicationAdviceTests : IDisposable
     private string Data => $"Failover:DataDirectory={_folder.PathOf("data")}";
 
     private string Join => $"Failover:Join=127.0.0.1:{_port.Number}";
+
+    private string SettingsFile => _folder.PathOf("appsettings.json");
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
@@ -114,6 +118,74 @@ public sealed class ApplicationAdviceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_candidate_with_one_approval_sets_the_policy_that_waits_for_it()
+    {
+        string[] settings = [.. Voter, $"Failover:Elections:{Election}:Promotion:Approvals=1"];
+        var error = await FailAsync(settings);
+
+        using var host = await StartAsync([.. settings, $"{Find(error, @"^(\S+) = ")}={Find(error, @"Set Policy to (\S+) or")}"]);
+
+        await AssertNeedsApprovalAsync(host);
+    }
+
+    [Fact]
+    public async Task An_application_with_voters_in_code_passes_its_section_and_gets_its_policy()
+    {
+        var error = await FailAsync(BuildInCode(passedSection: null));
+
+        using var host = BuildInCode(Find(error, @"Call AddFailover\(builder.Configuration.GetSection\(""(\w+)""\)\) after"));
+        await host.StartAsync(Cancelled);
+
+        await AssertNeedsApprovalAsync(host);
+
+        IHost BuildInCode(string? passedSection)
+        {
+            var builder = CreateBuilder([$"Failover:Elections:{Election}:Promotion:Policy=operator-approved"]);
+            builder.Services.AddFailover(TolerantTimings.Apply).AddElection(Election);
+            builder.Services.AddFailover(options =>
+            {
+                options.WarmUp = false;
+                options.Member = "n1";
+                options.Members["n1"] = $"127.0.0.1:{_port.Number}";
+                options.DataDirectory = _folder.PathOf("data");
+            });
+            if (passedSection is not null)
+            {
+                builder.Services.AddFailover(builder.Configuration.GetSection(passedSection));
+            }
+
+            return builder.Build();
+        }
+    }
+
+    [Fact]
+    public async Task A_replica_whose_file_has_one_value_for_Join_leads_in_the_cluster_of_the_later_source()
+    {
+        using var production = new ReservedPort();
+        using var staging = await StartAsync([.. Voter, "Failover:Witness=true"]);
+        WriteSettings($$"""{ "Join": [ "127.0.0.1:{{production.Number}}" ] }""");
+        Assert.Contains("with the complete list as one value", await FailAsync([Join]), StringComparison.Ordinal);
+
+        WriteSettings($$"""{ "Join": "127.0.0.1:{{production.Number}}" }""");
+
+        Assert.Equal(1, await LeadAsync([Join]));
+        await staging.StopAsync(Cancelled);
+    }
+
+    [Fact]
+    public async Task A_voter_that_overrides_its_address_with_the_complete_list_remains_one_of_three()
+    {
+        WriteSettings("""{ "Members": "n1=127.0.0.1:7101,n2=127.0.0.1:7102,n3=127.0.0.1:7103" }""");
+        var error = await FailAsync(["Failover:Member=n2", Data, "Failover:Members:n2=127.0.0.1:7202"]);
+        var list = Regex.Replace(Find(error, @"with commas: (\S+)"), @"host(\d):7101", "127.0.0.1:720$1");
+
+        using var host = Build(["Failover:Member=n2", Data, $"{Find(error, @"^(\S+) = ")}={list}"], register: null);
+
+        var voters = host.Services.GetRequiredService<ClusterSettings>().InitialVoters;
+        Assert.Equal(("n1, n2, n3", "127.0.0.1:7202"), (voters.Names, voters.AddressOf("n2")));
+    }
+
+    [Fact]
     public async Task A_candidate_that_chooses_limits_is_asked_for_one()
     {
         string[] settings = [.. Voter, $"Failover:Elections:{Election}:Promotion:Approvals=2"];
@@ -169,10 +241,7 @@ public sealed class ApplicationAdviceTests : IDisposable
 
         using var host = await StartAsync([.. Voter, $"Failover:Elections:{declared}:Promotion:Policy=operator-approved"]);
 
-        Assert.Equal(1, await TermOfAsync(host, Election));
-        var operations = host.Services.GetRequiredService<IFailoverOperations>();
-        await Eventually.TrueAsync(() => operations.Status.Elections is [{ Policy.Name: PromotionPolicy.OperatorApprovedName }]);
-        await host.StopAsync(Cancelled);
+        await AssertNeedsApprovalAsync(host);
     }
 
     [Fact]
@@ -192,15 +261,47 @@ public sealed class ApplicationAdviceTests : IDisposable
         await frontEnd.StopAsync(Cancelled);
     }
 
+    [Theory]
+    [InlineData("Failover:Elections:jobs:Promotion:Policy=automatic")]
+    [InlineData("Failover:Labels:role=any")]
+    public async Task A_front_end_with_only_a_handler_follows_the_worker_once_it_declines_the_election(string shared)
+    {
+        var error = await FailAsync(Build([.. Voter, shared], failover => failover.AddLeadershipHandler<Listener>("jobs")));
+        var declined = Find(error, @"another program does the work, call AddElection\(""(\w+)"", e => e.Candidate = false\)");
+
+        using var frontEnd = await StartAsync(
+            [.. Voter, shared],
+            failover => failover.AddLeadershipHandler<Listener>("jobs").AddElection(declined, e => e.Candidate = false));
+        await TermOfAsync(frontEnd, Election);
+        using var worker = await StartAsync([Join, shared], failover => failover.AddElection("jobs"));
+
+        Assert.Equal(1, await TermOfAsync(worker, "jobs"));
+        await worker.StopAsync(Cancelled);
+        await frontEnd.StopAsync(Cancelled);
+    }
+
+    /// <summary>Waits until the host leads under operator approval, and stops it.</summary>
+    private static async Task AssertNeedsApprovalAsync(IHost host)
+    {
+        Assert.Equal(1, await TermOfAsync(host, Election));
+        var operations = host.Services.GetRequiredService<IFailoverOperations>();
+        await Eventually.TrueAsync(() => operations.Status.Elections is [{ Policy.Name: PromotionPolicy.OperatorApprovedName }]);
+        await host.StopAsync(Cancelled);
+    }
+
     private static async Task<long> TermOfAsync(IHost host, string election) =>
         (await host.Services.GetRequiredKeyedService<ILeaderElection>(election).WaitForLeadershipAsync(Cancelled).SoonAsync()).Term;
 
     /// <summary>Returns the only error with which the application fails to start.</summary>
-    private async Task<string> FailAsync(string[] arguments)
+    private static async Task<string> FailAsync(IHost host)
     {
-        using var host = Build(arguments, register: null);
-        return Assert.Single((await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync(Cancelled))).Failures);
+        using (host)
+        {
+            return Assert.Single((await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync(Cancelled))).Failures);
+        }
     }
+
+    private Task<string> FailAsync(string[] arguments) => FailAsync(Build(arguments, register: null));
 
     /// <summary>Runs the application until it leads, and returns its term.</summary>
     private async Task<long> LeadAsync(string[] arguments, Action<IFailoverBuilder>? register = null)
@@ -220,14 +321,26 @@ public sealed class ApplicationAdviceTests : IDisposable
 
     private IHost Build(string[] arguments, Action<IFailoverBuilder>? register)
     {
-        var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings
-        {
-            ApplicationName = _application,
-            Args = ["Failover:WarmUp=false", .. arguments],
-        });
+        var builder = CreateBuilder(arguments);
         var failover = builder.Services.AddFailover(builder.Configuration.GetSection("Failover")).AddElection(Election);
         builder.Services.AddFailover(TolerantTimings.Apply);
         register?.Invoke(failover);
         return builder.Build();
     }
+
+    private HostApplicationBuilder CreateBuilder(string[] arguments)
+    {
+        var configuration = new ConfigurationManager();
+        configuration.AddJsonFile(SettingsFile, optional: true);
+        return Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings
+        {
+            ApplicationName = _application,
+            Configuration = configuration,
+            Args = ["Failover:WarmUp=false", .. arguments],
+        });
+    }
+
+    private void WriteSettings(string section) => File.WriteAllText(SettingsFile, $$"""{ "Failover": {{section}} }""");
+
+    private sealed class Listener : ILeadershipHandler;
 }

@@ -62,6 +62,20 @@ public sealed class WrapperAdviceTests : ProcessTests
         Assert.StartsWith("failover: Failover:Join = '\"127.0.0.1:7101\"': the quotes are part of the value.", error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_variable_that_conflicts_with_a_file_names_the_file_and_an_option_still_overrides_it()
+    {
+        await File.WriteAllTextAsync(
+            _folder.PathOf("appsettings.json"),
+            """{ "Failover": { "Members": { "n7": "127.0.0.1:7107" } } }""",
+            TestContext.Current.CancellationToken);
+
+        var error = await FailAsync([], ("Failover__Members", "n1=127.0.0.1:7101"));
+
+        Assert.Contains("Failover:Members:n7 is set in ", error, StringComparison.Ordinal);
+        await AssertLeadsAsync(Voter);
+    }
+
     private async Task<string> FailAsync(string[] options, params (string Name, string Value)[] variables)
     {
         var (exitCode, _, error) = await RunAsync(options, variables);

@@ -14,6 +14,7 @@ public sealed class UnusedElectionTests
     public void The_error_lists_the_declared_elections_and_three_fixes() => Assert.Equal(
         "Failover:Elections:jobs: no call of AddElection declares jobs, so this process could lead without doing the work. " +
         "The code declares orders, mail, shards, tenant. After a rename or a typo, move the settings to the right name, or delete them. " +
+        "For a rename, first stop every process that uses the old name, or the work will run under both names. " +
         "If another program does the work, call AddElection(\"jobs\", e => e.Candidate = false). " +
         "If this one does, call AddElection(\"jobs\").",
         ErrorOf(
@@ -34,6 +35,12 @@ public sealed class UnusedElectionTests
     public void An_election_that_is_only_added_to_the_options_is_rejected() => Assert.Contains(
         "no call of AddElection declares jobs",
         ErrorOf(failover => failover.Services.AddFailover(options => options.Elections["jobs"] = new ElectionOptions())),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void A_handler_does_not_mention_the_election() => Assert.Contains(
+        "no call of AddElection declares jobs",
+        ErrorOf(failover => failover.AddLeadershipHandler<RecordingHandler>("jobs"), Jobs),
         StringComparison.Ordinal);
 
     [Theory]
@@ -59,7 +66,7 @@ public sealed class UnusedElectionTests
     }
 
     [Fact]
-    public void Any_registration_mentions_the_election_and_a_test_host_needs_none()
+    public void A_declaration_or_a_leader_service_mentions_the_election_and_a_test_host_needs_neither()
     {
         Action<IFailoverBuilder>[] setups =
         [

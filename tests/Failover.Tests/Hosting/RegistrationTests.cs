@@ -28,7 +28,8 @@ public sealed class RegistrationTests
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         const string message =
-            "No election 'oders' is registered. Registered elections: orders. Call AddElection(\"oders\").";
+            "No election 'oders' is registered. Registered elections: orders. If another program does the work, call " +
+            "AddElection(\"oders\", e => e.Candidate = false). If this one does, call AddElection(\"oders\").";
 
         var error = Assert.Throws<ArgumentException>(() => provider.GetRequiredService<ILeaderElectionFactory>().Get("oders"));
         Assert.StartsWith(message, error.Message, StringComparison.Ordinal);
@@ -64,6 +65,7 @@ public sealed class RegistrationTests
 
         var error = Assert.Throws<InvalidOperationException>(() => provider.GetRequiredService<ILeaderElection>());
 
+        Assert.Contains("AddElection(\"name\", e => e.Candidate = false)", error.Message, StringComparison.Ordinal);
         Assert.Contains("AddElection(\"name\")", error.Message, StringComparison.Ordinal);
     }
 
@@ -173,9 +175,10 @@ public sealed class RegistrationTests
         Assert.Equal(
             [
                 "Failover:Elections:oders = (not set): AddLeaderService<ScriptedService>(\"oders\") needs an election of that name; " +
-                "the registered elections are orders. Call AddElection(\"oders\"), or add it to the configuration.",
+                "the registered elections are orders. Call AddElection(\"oders\").",
                 "Failover:Elections:billing = (not set): AddLeadershipHandler<RecordingHandler>(\"billing\") needs an election of that name; " +
-                "the registered elections are orders. Call AddElection(\"billing\"), or add it to the configuration.",
+                "the registered elections are orders. If another program does the work, call " +
+                "AddElection(\"billing\", e => e.Candidate = false). If this one does, call AddElection(\"billing\").",
             ],
             error.Failures);
     }

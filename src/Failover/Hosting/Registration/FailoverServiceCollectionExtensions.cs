@@ -44,6 +44,10 @@ public static class FailoverServiceCollectionExtensions
     }
 
     /// <summary>Adds Failover and configures it in code. Calls may be repeated; later settings override earlier ones.</summary>
+    /// <remarks>
+    /// This reads no configuration. The host fails to start if that loses a policy, an alert receiver or TLS from its <c>Failover</c>
+    /// section, so pass that section in another call.
+    /// </remarks>
     /// <param name="services">The service collection.</param>
     /// <param name="configure">A delegate that configures the options when the host starts.</param>
     /// <example>

@@ -14,7 +14,7 @@ internal sealed class FailoverOptionsValidator(
     public ValidateOptionsResult Validate(string? name, FailoverOptions options)
     {
         // Reported alone, because the missing settings would cause other, misleading errors.
-        if (UnboundSectionRule.Check(options, configuration) is { } unbound)
+        if (UnboundSectionRule.Check(options, registrations, configuration) is { } unbound)
         {
             return ValidateOptionsResult.Fail(unbound);
         }

@@ -66,7 +66,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         0 when _groupHandlers.Count > 0 => throw new InvalidOperationException(
             "Cannot resolve ILeaderElection, because this host has only election groups. Use IElectionGroups.Find(group, key)."),
         0 => throw new InvalidOperationException(
-            "Cannot resolve ILeaderElection because no election is registered. Call AddElection(\"name\")."),
+            $"Cannot resolve ILeaderElection because no election is registered. {ElectionAdvice.Declare("name")}"),
         _ => throw new InvalidOperationException(
             "Cannot resolve ILeaderElection without a name because several elections are registered: " +
             $"{string.Join(", ", Names.Order(StringComparer.Ordinal))}. " +
@@ -233,7 +233,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         if (NameSyntax.GroupOf(name) is not { } group)
         {
             return $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
-                $"Call AddElection(\"{name}\").";
+                ElectionAdvice.Declare(name);
         }
 
         return _groupHandlers.ContainsKey(group)
