@@ -6,8 +6,9 @@ internal sealed class StatusCommand : CliCommand
     {
         Description =
             $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, its service keeps " +
-            $"failing or stays stuck, a key source fails or a registration is rejected, or {Words.Number(ExitCode.Unreachable)} if no " +
-            "queried member is connected to the cluster. With --name, only those elections are checked.",
+            "failing or stays stuck, its configured policy is not in effect, a key source fails or a registration is rejected, or " +
+            $"{Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. With --name, only those elections " +
+            "are checked.",
     };
 
     private readonly Option<bool> _checkVoters = new("--check-voters")
@@ -136,6 +137,12 @@ internal sealed class StatusCommand : CliCommand
                     "Otherwise restart the voter or, if it is lost, replace it: failover members replace --help",
                 ],
             };
+        }
+
+        // Checked last, because the change may be waiting for a vacancy to end or for a voter to return.
+        if (call.Get(_check) && summary.PendingPolicyByName is { } pending)
+        {
+            throw new CliException(ExitCode.ConditionNotMet, pending);
         }
     }
 }

@@ -92,6 +92,45 @@ public sealed class MonitoringTests
         Assert.Contains(expected, (exitCode == 0 ? tool.Out : tool.Error).Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("status", 0)]
+    [InlineData("status --check-voters", 0)]
+    [InlineData("status --check", 5)]
+    [InlineData("status --check --output json", 5)]
+    [InlineData("status --check --name dispatcher --state vacant", 5)]
+    public async Task A_waiting_policy_is_shown_and_fails_the_check(string command, int exitCode)
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = WithWaitingPolicy(cluster.Election);
+        cluster.Members = [.. cluster.Members.Where(voter => voter.Session is not null)];
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(exitCode, await tool.RunAsync(command.Split(' ')));
+        var output = exitCode == 0 ? tool.Out : tool.Error;
+        Assert.Contains("The policy of dispatcher is still automatic.", output.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_override_of_the_configured_policy_passes_the_check()
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = WithWaitingPolicy(cluster.Election) with { IsPolicySetByOperator = true, PolicyWaitsFor = null };
+        await using var member = await FakeMember.StartAsync(cluster);
+
+        Assert.Equal(0, await new Tool(member).RunAsync("status", "--check"));
+    }
+
+    [Fact]
+    public async Task A_vacancy_is_reported_before_a_waiting_policy()
+    {
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = WithWaitingPolicy(FakeCluster.Vacant()) });
+        var tool = new Tool(member);
+
+        Assert.Equal(5, await tool.RunAsync("status", "--check"));
+        Assert.Contains("dispatcher has had no leader", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_connected_member_is_preferred_to_a_partitioned_one()
     {
@@ -189,4 +228,11 @@ public sealed class MonitoringTests
         Assert.Equal([true, false, false], json.RootElement.EnumerateArray().Select(server => server.GetProperty("healthy").GetBoolean()));
         Assert.Equal([true, true, false], json.RootElement.EnumerateArray().Select(server => server.TryGetProperty("milliseconds", out _)));
     }
+
+    private static ElectionStatus WithWaitingPolicy(ElectionStatus election) => election with
+    {
+        Policy = PromotionPolicy.Automatic,
+        ConfiguredPolicy = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName },
+        PolicyWaitsFor = "n3 to run with the same settings",
+    };
 }
