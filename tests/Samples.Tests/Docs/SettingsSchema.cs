@@ -10,7 +10,7 @@ namespace Samples.Tests.Docs;
 /// <summary>Makes the schema of the settings from the options' types and their documentation.</summary>
 internal static partial class SettingsSchema
 {
-    private const string Time = @"^(\d+\.)?([01]?\d|2[0-3]):[0-5]?\d(:[0-5]?\d(\.\d{1,7})?)?$";
+    private const string Time = @"^((\d+\.)?([01]?\d|2[0-3]):[0-5]?\d(:[0-5]?\d(\.\d{1,7})?)?|\d{1,6}:\d{1,6}:\d{1,6}(\.\d{1,7})?)$";
 
     /// <summary>The lowest and the highest value of each number.</summary>
     public static readonly IReadOnlyDictionary<string, (double Lowest, double Highest)> Ranges = new Dictionary<string, (double, double)>
@@ -50,7 +50,12 @@ internal static partial class SettingsSchema
     private static JsonObject ForProperty(PropertyInfo property)
     {
         var schema = property.Name == nameof(FailoverOptions.Members)
-            ? new JsonObject { ["type"] = new JsonArray("object", "array"), ["additionalProperties"] = ForValue(typeof(string)), ["items"] = ForValue(typeof(string)) }
+            ? new JsonObject
+            {
+                ["type"] = new JsonArray("string", "object", "array"),
+                ["additionalProperties"] = ForValue(typeof(string)),
+                ["items"] = ForValue(typeof(string)),
+            }
             : ForValue(property.PropertyType);
         if (Ranges.TryGetValue($"{property.DeclaringType!.Name}.{property.Name}", out var range))
         {
@@ -75,7 +80,7 @@ internal static partial class SettingsSchema
             : type == typeof(double) ? new() { ["type"] = "number" }
             : type == typeof(TimeSpan) ? new() { ["type"] = "string", ["pattern"] = Time }
             : type.IsEnum ? new() { ["enum"] = new JsonArray([.. Enum.GetNames(type).Select(name => (JsonNode)name)]) }
-            : type == typeof(IList<string>) ? new() { ["type"] = "array", ["items"] = ForValue(typeof(string)) }
+            : type == typeof(IList<string>) ? new() { ["type"] = new JsonArray("string", "array"), ["items"] = ForValue(typeof(string)) }
             : type.IsGenericType ? new() { ["type"] = "object", ["additionalProperties"] = ForValue(type.GenericTypeArguments[1]) }
             : ForObject(type);
     }
