@@ -63,10 +63,9 @@ spec:
             - { name: Failover__ClusterId, value: failover }
             - name: Failover__Member
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            # A list, because some shells drop variables whose names contain '-'.
-            - { name: Failover__Members__0, value: "shop-0=shop-0.shop-members:7101" }
-            - { name: Failover__Members__1, value: "shop-1=shop-1.shop-members:7101" }
-            - { name: Failover__Members__2, value: "shop-2=shop-2.shop-members:7101" }
+            # One value, because separate keys would be merged with a list in the image's settings file.
+            - name: Failover__Members
+              value: "shop-0=shop-0.shop-members:7101,shop-1=shop-1.shop-members:7101,shop-2=shop-2.shop-members:7101"
             # Keep Members as it is when you scale up. An additional pod joins, and "failover members add" records this address.
             - { name: Failover__ClusterAddress, value: "$(Failover__Member).shop-members:7101" }
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.

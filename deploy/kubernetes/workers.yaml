@@ -44,9 +44,9 @@ spec:
             - { name: Failover__ClusterId, value: failover }
             - name: Failover__Member
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            - { name: Failover__Join__0, value: "shop-0=shop-0.shop-members:7101" }
-            - { name: Failover__Join__1, value: "shop-1=shop-1.shop-members:7101" }
-            - { name: Failover__Join__2, value: "shop-2=shop-2.shop-members:7101" }
+            # One value, because separate keys would be merged with a list in the image's settings file.
+            - name: Failover__Join
+              value: "shop-0=shop-0.shop-members:7101,shop-1=shop-1.shop-members:7101,shop-2=shop-2.shop-members:7101"
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
             - name: POD_IP
               valueFrom: { fieldRef: { fieldPath: status.podIP } }

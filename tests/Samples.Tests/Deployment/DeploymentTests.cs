@@ -49,6 +49,21 @@ public sealed class DeploymentTests
         Assert.All(container.Env, variable => Assert.Matches("^[A-Za-z0-9_]+$", variable.Name));
     }
 
+    /// <summary>Keys such as <c>Members__0</c> would add the voters of the image's settings file to those of the manifest.</summary>
+    [Theory]
+    [InlineData("shop.yaml", "Failover__Members")]
+    [InlineData("voters.yaml", "Failover__Members")]
+    [InlineData("workers.yaml", "Failover__Join")]
+    public void A_manifest_lists_all_voters_in_one_value(string file, string list)
+    {
+        var variables = Deployments.PodOf(file).Containers.Single().Env;
+
+        var variable = Assert.Single(variables, variable => variable.Name.StartsWith(list, StringComparison.Ordinal));
+
+        Assert.Equal(list, variable.Name);
+        Assert.Equal(Enumerable.Range(0, 3).Select(pod => $"shop-{pod}=shop-{pod}.shop-members:7101"), variable.Value.Split(','));
+    }
+
     [Fact]
     public void A_voter_advertises_an_address_that_includes_its_namespace() =>
         Assert.Equal("http://shop-1.shop-members.sales.svc:8080", Deployments.OptionsOf(Deployments.EnvironmentOfVoter(1)).AdvertisedAddress);

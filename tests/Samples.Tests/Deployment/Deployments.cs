@@ -96,9 +96,9 @@ internal static class Deployments
     {
         Assert.Equal(3, members.Select(member => member.Member).Distinct().Count());
         Assert.All(members, member => Assert.Equal(members.First().Members, member.Members));
-        Assert.All(members, member => Assert.Contains(member.Member!, member.Members.Select(NameOf)));
+        Assert.All(members, member => Assert.Contains(member.Member!, member.Members.SelectMany(NamesOf)));
     }
 
-    private static string NameOf(KeyValuePair<string, string> entry) =>
-        entry.Value.Split('=') is [var name, _] ? name : entry.Key;
+    private static IEnumerable<string> NamesOf(KeyValuePair<string, string> entry) =>
+        entry.Value.Split(',').Select(voter => voter.Split('=') is [var name, _] ? name : entry.Key);
 }
