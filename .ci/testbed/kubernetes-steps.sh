@@ -145,6 +145,16 @@ test_restart() {
 
 is_voter_down() { cli status --output json | jq --exit-status --arg member "$1" '.voters.down | index($member)'; }
 
+reports_rollback() { [[ $(kube logs "$1"; kube logs "$1" --previous) == *'was rolled back'* ]]; }
+
+# The old pod can restart between the block's commands, and use up the permission to rejoin. The manual then repeats the block.
+replace_volume() {
+  local blocks=("$(guide 'Manage the voters')" "$(guide 'Replace a volume')")
+  follow control "${blocks[@]}" && return
+  await 60 reports_rollback shop-1
+  follow control "${blocks[@]}"
+}
+
 test_replace_voter() {
   local since node volume process
   ensure_deployed embedded
@@ -156,7 +166,7 @@ test_replace_voter() {
   on "$node" sh -euc "kill -STOP $process; rm -r ${volume:?}/*; kill -KILL $process"
   await 60 is_voter_down shop-1
 
-  follow control "$(guide 'Manage the voters')" "$(guide 'Replace a volume')"
+  replace_volume
   settle
 
   # Without shop-0, the majority needs the new voter.
