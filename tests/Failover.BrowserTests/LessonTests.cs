@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Lessons in real time, with two clusters and two phones in browsers.</summary>
+/// <summary>Lessons in real time, with two clusters and phones in browsers.</summary>
 [Collection<ComparisonProgram>]
 public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison) : IAsyncLifetime
 {
@@ -119,17 +119,30 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync("0 approve, 2 reject, 0 wait");
     }
 
-    [LongFact]
-    public async Task The_votes_already_cast_decide_when_the_other_phones_leave()
+    [CiFact]
+    public async Task One_vote_of_three_decides_nothing_while_the_other_phones_sleep_or_reload()
     {
-        await _page.RunAsync("hang-leader", 60);
-        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", _page.Request.GetByText("1 approve, 0 reject; 2 of 2 needed"));
+        await JoinAsync();
+        var (present, votes) = (_page.Page.Locator("#phones span"), _page.Request.Locator(".votes"));
+        var (sleeping, reloading) = (_phones[1], _phones[2]);
+        await Expect(present).ToContainTextAsync("3 phones");
+        await _page.RunAsync("kill-leader");
+        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", votes.GetByText("1 approve, 0 reject; 2 of 3 needed"));
 
-        await _phones[1].Page.CloseAsync();
+        // The blank page extends the moment of a reload in which the phone has no connection.
+        await sleeping.Page.CloseAsync();
+        await reloading.Page.GotoAsync("about:blank");
 
-        await Expect(HasLeader).ToBeVisibleAsync();
-        await Expect(_page.Active).ToBeVisibleAsync();
-        await _page.EndFaultAsync();
+        await Expect(present).ToContainTextAsync("1 phone");
+        await Expect(votes).ToContainTextAsync("2 of 3 needed");
+
+        await reloading.Page.GotoAsync(comparison.ScannedAddress);
+
+        await Expect(present).ToContainTextAsync("2 phones");
+        await Expect(votes).ToContainTextAsync("2 of 3 needed");
+        await CheckNarrowAsync(_projector, "vote-projector");
+        await CheckNarrowAsync(_phones[0], "vote-phone");
+        await ComparisonView.VoteUntilAsync([_phones[0], reloading], "approve", HasLeader);
         await _page.SettleAsync();
     }
 
@@ -177,6 +190,20 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await Expect(_phones[0].Page.Locator("#outcomes")).Not.ToContainTextAsync("false promotion");
         await _page.Page.Locator("#report").ClickAsync();
         await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex($"{verdict}.*2 approve, 0 reject"));
+    }
+
+    /// <summary>Checks that a page fits a phone and half a screen in both themes, and saves a screenshot of each.</summary>
+    private static async Task CheckNarrowAsync(WatchedPage view, string name)
+    {
+        foreach (var width in (int[])[360, 960])
+        {
+            foreach (var scheme in (ColorScheme[])[ColorScheme.Light, ColorScheme.Dark])
+            {
+                await view.ShowOnAsync(width, 800, scheme);
+                await view.ScreenshotAsync($"lesson-{name}-{width}-{scheme}");
+                Assert.InRange(await view.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"), 0, width);
+            }
+        }
     }
 
     private async Task PlayPathAsync()

@@ -75,7 +75,9 @@ internal sealed class ReportedState(int members, EventLog log)
         _latest = new Latest(status, Property(election, "leader") is null ? VacantSince ?? now : null);
         ManualCandidates = ManualPromotion.FindCandidates(status);
         var before = Request;
-        Request = Property(election, "request") is { } body ? ToRequest(body, before, now) : null;
+
+        // A lagging member's response can omit the open request. It must keep its time, which decides whose phone counts.
+        Request = Property(election, "request") is { } body ? ToRequest(body, before ?? LastRequest, now) : null;
         if (before is not null && Request?.Number != before.Number)
         {
             LastRequest = before;

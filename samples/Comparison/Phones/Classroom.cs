@@ -7,7 +7,7 @@ namespace Comparison.Phones;
 
 /// <summary>
 /// Lets the class act as operators. A phone joins with the code on the projector and can then only predict and vote. A majority
-/// of the connected phones decides. Thread-safe.
+/// of the phones that were connected at any time since the request opened decides. Thread-safe.
 /// </summary>
 internal sealed class Classroom
 {
@@ -25,6 +25,10 @@ internal sealed class Classroom
     private readonly Lock _lock = new();
     private readonly HashSet<string> _phones = [];
     private readonly Dictionary<string, List<Connection>> _connections = [];
+
+    /// <summary>When each phone last voted or closed its last connection, in nanoseconds.</summary>
+    private readonly Dictionary<string, long> _lastSeen = [];
+
     private readonly Dictionary<Ballot, Dictionary<string, Vote>> _votes = [];
     private readonly HashSet<Ballot> _executed = [];
     private readonly Dictionary<IPAddress, int> _wrongCodes = [];
@@ -146,6 +150,7 @@ internal sealed class Classroom
 
             var now = BootClock.NowNanoseconds;
             votes[phone] = new Vote(phone, choice, candidate, now, (now - openedAt) / 1e9);
+            _lastSeen[phone] = now;
             return true;
         }
     }
@@ -190,13 +195,18 @@ internal sealed class Classroom
     }
 
     /// <summary>Counts the votes on a ballot.</summary>
-    public Tally Count(Ballot ballot)
+    /// <param name="ballot">The revision of the request.</param>
+    /// <param name="openedAt">When the request's first revision was opened, in nanoseconds.</param>
+    public Tally Count(Ballot ballot, long openedAt)
     {
         lock (_lock)
         {
             var votes = _votes.GetValueOrDefault(ballot) ?? [];
             var (approve, wait) = (votes.Values.Count(vote => vote.Approves), votes.Values.Count(vote => vote.Waits));
-            return new Tally(approve, votes.Count - approve - wait, wait, _connections.Keys.Union(votes.Keys).Count());
+
+            // A phone that sleeps or reloads during the vote still counts. Otherwise the few that remain would be a majority.
+            var seen = _lastSeen.Where(phone => phone.Value >= openedAt).Select(phone => phone.Key);
+            return new Tally(approve, votes.Count - approve - wait, wait, _connections.Keys.Union(seen).Count());
         }
     }
 
@@ -235,6 +245,7 @@ internal sealed class Classroom
             if (_connections.TryGetValue(phone, out var connections) && connections.Remove(connection) && connections.Count == 0)
             {
                 _connections.Remove(phone);
+                _lastSeen[phone] = BootClock.NowNanoseconds;
             }
         }
     }

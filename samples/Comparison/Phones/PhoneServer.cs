@@ -36,16 +36,8 @@ internal static class PhoneServer
         });
         app.MapPost("/vote", async (VoteRequest call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
         app.MapPost("/predict", (GuessRequest call) => Results.StatusCode(Predict(stage, classroom, call)));
-        app.MapGet("/events", async (HttpContext context, string phone) =>
-        {
-            var stopping = app.Lifetime.ApplicationStopping;
-            await StreamAsync(context, feed, classroom, phone, stopping);
-            if (!stopping.IsCancellationRequested)
-            {
-                // Without the phone that has left, the votes already cast can be a majority.
-                await Task.WhenAll(stage.Columns.Select(column => ExecuteMajorityAsync(column, classroom)));
-            }
-        });
+        app.MapGet("/events", (HttpContext context, string phone) =>
+            StreamAsync(context, feed, classroom, phone, app.Lifetime.ApplicationStopping));
         return app;
     }
 
@@ -98,7 +90,7 @@ internal static class PhoneServer
             return StatusCodes.Status409Conflict;
         }
 
-        var ballot = new Ballot(call.Mode, call.Request, call.Revision);
+        var ballot = Ballot.Of(call.Mode, request);
         if (!classroom.TryVote(call.Phone ?? "", ballot, call.Choice, request.SeenAt, request.Candidate))
         {
             return StatusCodes.Status403Forbidden;
@@ -116,8 +108,8 @@ internal static class PhoneServer
             return;
         }
 
-        var ballot = new Ballot(column.Mode.Key, request.Number, request.Revision);
-        if (classroom.Count(ballot).Decision is { } approves
+        var ballot = Ballot.Of(column.Mode.Key, request);
+        if (classroom.Count(ballot, request.SeenAt).Decision is { } approves
             && (request.Candidate is not null || !approves)
             && classroom.TryBeginExecution(ballot))
         {

@@ -40,7 +40,7 @@ internal sealed class PhoneView
                 cluster.Mode,
                 snapshot.Columns[index].Title,
                 Request = cluster.Request?.Body,
-                Tally = cluster.Ballot is { } ballot ? classroom.Count(ballot) : null,
+                Tally = cluster is { Ballot: { } ballot, Request.SeenAt: var openedAt } ? classroom.Count(ballot, openedAt) : null,
                 snapshot.Columns[index].Rejections,
                 cluster.Last,
                 WithoutLeaderSeconds = result?.Conclusion is null ? (double?)null : result.Modes[index].WithoutLeaderSeconds,
@@ -74,6 +74,6 @@ internal sealed class PhoneView
 
     private sealed record Cluster(string Mode, OpenRequest? Request, Outcome? Last)
     {
-        public Ballot? Ballot { get; } = Request is null ? null : new Ballot(Mode, Request.Number, Request.Revision);
+        public Ballot? Ballot { get; } = Request is null ? null : Ballot.Of(Mode, Request);
     }
 }

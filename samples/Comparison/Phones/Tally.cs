@@ -4,7 +4,7 @@ namespace Comparison.Phones;
 /// <param name="Approve">The number of votes to approve.</param>
 /// <param name="Reject">The number of votes to reject.</param>
 /// <param name="Wait">The number of phones that wait. They can still approve or reject.</param>
-/// <param name="Voters">The number of phones that are connected or have voted.</param>
+/// <param name="Voters">The number of phones that were connected, or have voted, at any time since the request opened.</param>
 internal sealed record Tally(int Approve, int Reject, int Wait, int Voters)
 {
     /// <summary>The number of votes that make a majority.</summary>

@@ -79,6 +79,7 @@ internal sealed record ColumnSnapshot
         var vacantSince = secret is null ? last?.Ended : reportedVacantSince;
         var vacantSeconds = Math.Max(0, now - (vacantSince ?? now)) / 1e9;
         var leader = vacantSince is null && !isCovered ? last?.Instance.Member : null;
+        var request = column.State.Request;
         return new ColumnSnapshot
         {
             Mode = column.Mode.Key,
@@ -96,8 +97,8 @@ internal sealed record ColumnSnapshot
             Replay = window is null || secret is not null ? null : column.FindReplay(window.Experiment.Began, window.End),
             Experiment = window is null ? null : Plot(window.End, window.Seconds),
             IsCovered = isCovered,
-            Tally = Ballot.Of(column) is { } ballot ? classroom?.Count(ballot) : null,
-            Request = column.State.Request?.Body,
+            Tally = request is null ? null : classroom?.Count(Ballot.Of(column.Mode.Key, request), request.SeenAt),
+            Request = request?.Body,
             Rejections = last?.Ended is { } ended && !isCovered ? column.Rejections.Describe(ended, now) : null,
             Seat = column.State.ManualCandidates,
             Story = [.. column.Log.Before(shownUntil).TakeLast(StoryLines)],

@@ -14,6 +14,7 @@ public sealed class ClassroomTests
     private static readonly Ballot Question = new("approval", Request: 1, Revision: 1);
 
     private readonly Classroom _classroom = new();
+    private readonly long _openedAt = BootClock.NowNanoseconds;
 
     [Fact]
     public void A_majority_of_the_connected_phones_decides_with_one_vote_each()
@@ -25,10 +26,10 @@ public sealed class ClassroomTests
         Assert.True(Vote(phones[0], true));
         Assert.True(Vote(phones[1], true));
         Assert.False(Vote(phones[1], true));
-        Assert.Null(_classroom.Count(Question).Decision);
+        Assert.Null(Count(Question).Decision);
         Assert.True(Vote(phones[2], true));
-        Assert.True(_classroom.Count(Question).Decision);
-        Assert.Null(_classroom.Count(Question with { Revision = 2 }).Decision);
+        Assert.True(Count(Question).Decision);
+        Assert.Null(Count(Question with { Revision = 2 }).Decision);
         Assert.True(_classroom.TryBeginExecution(Question));
         Assert.False(_classroom.TryBeginExecution(Question));
         Assert.Equal(3, _classroom.Reactions.Count);
@@ -40,30 +41,45 @@ public sealed class ClassroomTests
     [Fact]
     public void Equal_votes_are_a_tie_once_every_phone_has_voted()
     {
-        var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
-        var visits = phones.Select(Enter).ToArray();
-        Assert.False(_classroom.Count(Question).IsTie);
+        var phones = Enumerable.Range(0, 4).Select(_ => Join()).ToArray();
+        Array.ForEach(phones, phone => Enter(phone));
+        Assert.False(Count(Question).IsTie);
 
         Vote(phones[0], true);
         Vote(phones[1], false);
-        Assert.Equal((false, 2), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Needed));
+        Assert.Equal((false, 3), (Count(Question).IsTie, Count(Question).Needed));
 
-        visits[2].Dispose();
-        Assert.Equal((true, null), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Decision));
+        Vote(phones[2], true);
+        Vote(phones[3], false);
+        Assert.Equal((true, null), (Count(Question).IsTie, Count(Question).Decision));
+    }
+
+    [Theory]
+    [InlineData(3, 1)]
+    [InlineData(4, 2)]
+    public void A_minority_does_not_decide_while_the_other_phones_sleep_or_reload(int size, int approvals)
+    {
+        var phones = Enumerable.Range(0, size).Select(_ => Join()).ToArray();
+        var visits = phones.Select(Enter).ToArray();
+        var expected = new Tally(approvals, Reject: 0, Wait: 0, Voters: size);
+
+        Array.ForEach(visits[approvals..], visit => visit.Dispose());
+        Array.ForEach(phones[..approvals], phone => Vote(phone, true));
+        Assert.Equal(expected, Count(Question));
+        Assert.Null(expected.Decision);
+
+        using var reloaded = Enter(phones[^1]);
+        Assert.Equal(expected, Count(Question));
     }
 
     [Fact]
-    public void A_phone_that_leaves_counts_only_if_it_has_voted()
+    public void A_phone_that_leaves_counts_in_every_revision_of_the_request_but_not_in_the_next_request()
     {
-        var phones = Enumerable.Range(0, 2).Select(_ => Join()).ToArray();
-        var visits = phones.Select(Enter).ToArray();
-        Vote(phones[0], true);
+        using var awake = Enter(Join());
+        Enter(Join()).Dispose();
 
-        visits[0].Dispose();
-        Assert.Null(_classroom.Count(Question).Decision);
-
-        visits[1].Dispose();
-        Assert.True(_classroom.Count(Question).Decision);
+        Assert.Equal(2, Count(Question with { Revision = 2 }).Voters);
+        Assert.Equal(1, _classroom.Count(Question with { Request = 2 }, openedAt: BootClock.NowNanoseconds + 1).Voters);
     }
 
     [Fact]
@@ -81,7 +97,7 @@ public sealed class ClassroomTests
         Assert.Equal([0, 1], aborted);
         foreach (var connection in connections)
         {
-            Assert.Equal(new Tally(Approve: 1, Reject: 0, Wait: 0, Voters: 2), _classroom.Count(Question));
+            Assert.Equal(new Tally(Approve: 1, Reject: 0, Wait: 0, Voters: 2), Count(Question));
             connection.Dispose();
         }
 
@@ -112,14 +128,14 @@ public sealed class ClassroomTests
     {
         var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
         Assert.All(phones, phone => Assert.True(Vote(phone, Choice.Wait)));
-        Assert.Equal(new Tally(Approve: 0, Reject: 0, Wait: 3, Voters: 3), _classroom.Count(Question));
-        Assert.Null(_classroom.Count(Question).Decision);
+        Assert.Equal(new Tally(Approve: 0, Reject: 0, Wait: 3, Voters: 3), Count(Question));
+        Assert.Null(Count(Question).Decision);
         Assert.Empty(_classroom.Reactions);
 
         Assert.True(Vote(phones[0], true));
         Assert.False(Vote(phones[0], Choice.Wait));
         Assert.True(Vote(phones[1], true));
-        Assert.True(_classroom.Count(Question).Decision);
+        Assert.True(Count(Question).Decision);
     }
 
     [Fact]
@@ -154,6 +170,8 @@ public sealed class ClassroomTests
         Assert.Empty(stage.Question.Answers);
         Assert.True(_classroom.HasJoined(phone));
     }
+
+    private Tally Count(Ballot ballot) => _classroom.Count(ballot, _openedAt);
 
     private string Join() => _classroom.Join(_classroom.Code, Here).Phone!;
 

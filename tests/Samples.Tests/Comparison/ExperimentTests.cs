@@ -178,6 +178,16 @@ public sealed class ExperimentTests : IAsyncDisposable
         Assert.InRange(At(100).Window!.To, 12, 13);
     }
 
+    [Fact]
+    public void A_request_keeps_its_opening_time_if_one_response_omits_it()
+    {
+        OpenAndCloseRequest(number: 1, at: 11);
+
+        _approval.State.Update([Parse("""{ "elections": [{ "request": { "number": 1, "revision": 2 } }] }""")], Time(12));
+
+        Assert.Equal(Time(11), _approval.State.Request!.SeenAt);
+    }
+
     [Theory]
     [InlineData(15, false, "was back after 15 s, so the automatic cluster’s promotion was false", 1)]
     [InlineData(15, true, "was due back after 15 s, so the automatic cluster’s promotion was false", 1)]

@@ -26,7 +26,7 @@ export function subscribe(url, { onState, onLost, onRejected }) {
     const stream = new EventSource(url);
     streams.push(stream);
     stream.onmessage = message => {
-      // Closing them any earlier would remove this phone from the voters for a moment, which could complete a majority.
+      // Closing them any earlier would make this phone look disconnected for a moment.
       closeOldest(streams.indexOf(stream));
       onState(JSON.parse(message.data));
     };
