@@ -116,7 +116,8 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         request["columns"]![1]!["rejections"] = Rejections;
         var result = surprise["results"]!.AsArray()[^1]!;
         result["title"] = EndedEarly;
-        result["modes"]![1]!["verdict"] = new JsonObject { ["isRight"] = true, ["text"] = "Right: due back after 42 s" };
+        result["modes"]![0]!["verdict"] = new JsonObject { ["isRight"] = true, ["text"] = "Right: due back after 42 s" };
+        result["modes"]![1]!["verdict"] = new JsonObject { ["isRight"] = null, ["text"] = "No verdict: fault ended early" };
         result["conclusion"] = "The automatic cluster failed over every time, although a promotion does not fix the network. " +
             "A limit would hand that case to an operator.";
         await RecordedLesson.OpenAsync(_view.Page);

@@ -192,6 +192,30 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex($"{verdict}.*2 approve, 0 reject"));
     }
 
+    /// <summary>On a busy machine, the frozen leader can be away for too long before the test ends the fault.</summary>
+    [CiTheory]
+    [InlineData("kill-leader", "wait", "Wrong: it had crashed")]
+    [InlineData("hang-leader", "reject", "No verdict: fault ended early|Wrong: away for over 30 s")]
+    public async Task A_class_that_promotes_no_successor_gets_a_result_when_the_teacher_ends_a_surprise(
+        string fault, string vote, string verdict)
+    {
+        await _page.InjectAsync(fault, """{ "seconds": 600, "isSecret": true }""");
+        await (vote == "wait"
+            ? VoteUntilAsync(_ => vote, _page.Request.GetByText("The class waits"))
+            : RejectCandidateAsync());
+
+        await _page.EndFaultAsync();
+
+        await Expect(HasLeader).ToBeVisibleAsync();
+        await _page.SettleAsync();
+        await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(new Regex(verdict));
+        await CheckNarrowAsync(_projector, $"verdict-{fault}");
+        await _page.Page.Locator("#report").ClickAsync();
+        await _page.Page.GetByText("Assumptions and measurements").ClickAsync();
+        await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex(verdict));
+        await CheckNarrowAsync(_projector, $"verdict-{fault}-report");
+    }
+
     /// <summary>Checks that a page fits a phone and half a screen in both themes, and saves a screenshot of each.</summary>
     private static async Task CheckNarrowAsync(WatchedPage view, string name)
     {

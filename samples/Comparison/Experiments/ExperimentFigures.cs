@@ -59,8 +59,8 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
             LateWrites = experiment.Fault.IsAboutFence ? lateWrites : default,
             IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds)
                 || column.HadFailedHandover(experiment.Began, experiment.Next ?? now),
-            Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant
-                ? Verdict.Of(experiment, Array.Find(own, vacancy => vacancy.ByAnother) ?? own[0], now)
+            Verdict = experiment.IsSurprise && !isVacant
+                ? Verdict.Of(experiment, Array.Find(own, vacancy => vacancy.ByAnother) ?? own.FirstOrDefault(), now)
                 : null,
         };
     }

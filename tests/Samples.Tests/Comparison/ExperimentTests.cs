@@ -151,11 +151,11 @@ public sealed class ExperimentTests : IAsyncDisposable
     [InlineData("cut-leader", true, 42, "Right: due back after 42 s", 0)]
     [InlineData("hang-leader", true, 18, "Wrong: back within 30 s", 1)]
     [InlineData("kill-leader", true, 18, "Right: it had crashed", 0)]
-    [InlineData("hang-leader", false, 42, null, 0)]
-    [InlineData("hang-leader", false, 18, null, 0)]
-    [InlineData("kill-leader", false, 42, null, 0)]
+    [InlineData("hang-leader", false, 42, "No verdict: fault ended early", 0)]
+    [InlineData("hang-leader", false, 18, "No verdict: fault ended early", 0)]
+    [InlineData("kill-leader", false, 42, "Wrong: it had crashed", 0)]
     public void A_surprise_that_was_ended_early_is_judged_by_its_drawn_duration(
-        string fault, bool promotes, int seconds, string? verdict, int falsePromotions)
+        string fault, bool promotes, int seconds, string verdict, int falsePromotions)
     {
         _stage.Experiments.Begin(LessonPath.Find(fault)!, isSurprise: true, seconds, NoPredictions, Time(10));
         _approval.Ledger.Frozen(LifeOf("n1", 1), Time(10));
@@ -176,6 +176,30 @@ public sealed class ExperimentTests : IAsyncDisposable
 
         // The plot leaves no room for the rest of the drawn duration.
         Assert.InRange(At(100).Window!.To, 12, 13);
+    }
+
+    [Theory]
+    [InlineData("hang-leader", 31, false, "Wrong: away for over 30 s")]
+    [InlineData("cut-leader", 31, false, "Wrong: away for over 30 s")]
+    [InlineData("hang-leader", 29, null, "No verdict: fault ended early")]
+    public void Waiting_is_judged_by_the_absence_until_the_teacher_ended_the_surprise(
+        string fault, int endedAfter, bool? isRight, string verdict)
+    {
+        _stage.Experiments.Begin(LessonPath.Find(fault)!, isSurprise: true, seconds: 48, NoPredictions, Time(10));
+        _approval.Ledger.Frozen(LifeOf("n1", 1), Time(10));
+        _stage.Experiments.End(isEarly: true, Time(10 + endedAfter));
+        Lead(_approval, "n1", term: 2, at: 50);
+
+        Assert.Equal(new Verdict(isRight, verdict), At(60).Results[0].Modes[1].Verdict);
+    }
+
+    [Fact]
+    public void A_surprise_that_was_ended_before_any_vacancy_reports_why_it_has_no_verdict()
+    {
+        Begin(FaultKind.CutLeader, at: 10, isSurprise: true);
+        _stage.Experiments.End(isEarly: true, Time(11));
+
+        Assert.Equal(new Verdict(IsRight: null, "No verdict: fault ended early"), At(12).Results[0].Modes[1].Verdict);
     }
 
     [Fact]
