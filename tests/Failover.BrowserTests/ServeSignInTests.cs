@@ -31,13 +31,13 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
     }
 
     [Fact]
-    public async Task A_sign_out_clears_both_cookies_and_another_tabs_next_command_is_rejected()
+    public async Task A_sign_out_clears_the_cookie_and_another_tabs_next_command_is_rejected()
     {
         await using var view = await chromium.OpenAsync();
         var other = await view.Page.Context.NewPageAsync();
-        await SignInAsync(other, $"{voter.Address}/sign-in", "alice");
+        await SignInAsync(other, $"{voter.Address}/failover/sign-in", "alice");
         await SignInAsync(view.Page, $"{voter.Address}/failover/sign-in", "bob");
-        Assert.Equal(["/", "/failover"], await CookiePathsAsync(other));
+        Assert.Equal(["/failover"], await CookiePathsAsync(other));
         var page = new OperatorPage(view);
         await page.OpenDialogAsync("pause");
         await page.ReasonAsync("after the sign-out");
@@ -58,9 +58,9 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
     }
 
     [Theory]
-    [InlineData("/failover/sign-in", "/sign-in")]
-    [InlineData("/sign-in", "/failover/sign-in")]
-    [InlineData("/sign-in", "/sign-in")]
+    [InlineData("/failover/sign-in", "/failover/sign-in")]
+    [InlineData("/failover/sign-in/", "/failover/sign-in")]
+    [InlineData("/Failover/sign-in", "/failover/sign-in")]
     [InlineData("/failover/sign-in", "/failover/sign-in/")]
     public async Task The_latest_sign_in_counts_in_every_tab(string first, string second)
     {
@@ -75,13 +75,31 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
         Assert.Equal(["bob"], await PauseAsync(view));
     }
 
+    /// <summary>A cookie's path is case-sensitive and an endpoint's is not, so another spelling would reveal any second cookie.</summary>
+    [Fact]
+    public async Task No_address_lets_a_viewer_act_as_the_previous_user()
+    {
+        await using var view = await chromium.OpenAsync();
+        var other = await view.Page.Context.NewPageAsync();
+        var form = other.APIRequest.CreateFormData().Set("token", ServedVoter.TokenOf("alice"));
+        var atRoot = await other.APIRequest.PostAsync($"{voter.Address}/sign-in", new() { Form = form });
+        Assert.Equal(404, atRoot.Status);
+        await SignInAsync(other, $"{voter.Address}/Failover/", "alice");
+        await SignInAsync(view.Page, $"{voter.Address}/failover/sign-in", ServedVoter.Viewer);
+
+        await view.Page.GotoAsync($"{voter.Address}/Failover/");
+
+        await Expect(view.Page).ToHaveTitleAsync("Sign in to Failover");
+        Assert.Equal(["/failover"], await CookiePathsAsync(view.Page));
+    }
+
     [Fact]
     public async Task A_viewers_sign_in_disables_the_commands_of_another_tab()
     {
         await using var view = await chromium.OpenAsync();
         await SignInAsync(view.Page, $"{voter.Address}/failover/", "alice");
 
-        await SignInAsync(await view.Page.Context.NewPageAsync(), $"{voter.Address}/sign-in", ServedVoter.Viewer);
+        await SignInAsync(await view.Page.Context.NewPageAsync(), $"{voter.Address}/failover/sign-in", ServedVoter.Viewer);
 
         await Expect(Name(view.Page)).ToHaveTextAsync(ServedVoter.Viewer);
         await Expect(view.Page.Locator("button[data-act=pause]").First).ToBeDisabledAsync();
@@ -95,7 +113,7 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
     {
         await using var site = await PathProxy.StartAsync("/unused/", $"{voter.Address}/");
         await using var view = await chromium.OpenAsync();
-        await SignInAsync(view.Page, $"{voter.Address}/sign-in", "alice");
+        await SignInAsync(view.Page, $"{voter.Address}/failover/sign-in", "alice");
         var other = await view.Page.Context.NewPageAsync();
         await other.GotoAsync($"http://{host}:{new Uri(site.Address).Port}/");
         var url = $"{voter.Address}/failover/sign-out";
@@ -103,14 +121,14 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
         await other.EvaluateAsync(
             """
             url => Promise.allSettled(['cors', 'no-cors'].map(mode =>
-              fetch(url, { method: 'POST', mode, credentials: 'include', headers: { 'Failover-Page-Path': '/failover/' } })))
+              fetch(url, { method: 'POST', mode, credentials: 'include' })))
             """,
             url);
         await other.SetContentAsync($"<form method=post action='{url}'><button>Send</button></form>");
         var posted = await other.RunAndWaitForResponseAsync(() => other.Locator("button").ClickAsync(), url);
 
         Assert.Equal(403, posted.Status);
-        Assert.Equal(["/", "/failover"], await CookiePathsAsync(other));
+        Assert.Equal(["/failover"], await CookiePathsAsync(other));
         Assert.Equal(["alice"], await PauseAsync(view));
     }
 
@@ -118,8 +136,8 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
     [InlineData("/failover/", "/failover/", "", "sign-in", "/failover")]
     [InlineData("/ops/", "/failover/", "", "sign-in/", "/ops")]
     [InlineData("/", "/failover/", "", "sign-in", "/")]
-    [InlineData("/a/ops/", "/", "failover/", "sign-in", "/a/ops", "/a/ops/failover")]
-    public async Task Users_sign_in_and_out_behind_a_proxy(string published, string target, string first, string second, params string[] cookies)
+    [InlineData("/a/ops/", "/", "failover/", "failover/sign-in/", "/a/ops/failover")]
+    public async Task Users_sign_in_and_out_behind_a_proxy(string published, string target, string first, string second, string cookie)
     {
         await using var proxy = await PathProxy.StartAsync(published, voter.Address + target);
         await using var view = await chromium.OpenAsync();
@@ -129,7 +147,7 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
         await SignInAsync(other, proxy.Address + published + second, "bob");
 
         await Expect(Name(view.Page)).ToHaveTextAsync("bob");
-        Assert.Equal(cookies, await CookiePathsAsync(other));
+        Assert.Equal([cookie], await CookiePathsAsync(other));
 
         await SignOutAsync(other);
 

@@ -10,7 +10,7 @@ internal static class SignInPage
 {
     public const string Name = "sign-in";
 
-    private const string InsideDashboard = $"{DashboardPath.Prefix}/{Name}";
+    private const string Address = $"{DashboardPath.Prefix}/{Name}";
     private const string Field = "token";
     private const int MaxFormBytes = 4_096;
 
@@ -38,12 +38,9 @@ internal static class SignInPage
 
     public static void Map(IEndpointRouteBuilder endpoints, TokenRegistry users)
     {
-        // The page is also inside the dashboard, because a proxy may publish nothing else.
-        foreach (var path in new[] { $"/{Name}", InsideDashboard })
-        {
-            endpoints.MapGet(path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
-            endpoints.MapPost(path, context => SignInAsync(context, users));
-        }
+        // The page is inside the dashboard, because a proxy may publish nothing else.
+        endpoints.MapGet(Address, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
+        endpoints.MapPost(Address, context => SignInAsync(context, users));
     }
 
     private static async Task SignInAsync(HttpContext context, TokenRegistry users)
@@ -62,31 +59,19 @@ internal static class SignInPage
             return;
         }
 
-        // After a trailing slash, the cookie's directory would be this page alone.
+        // The cookie applies to the request's directory. After a trailing slash or with other capitalization, it would be a second cookie,
+        // which the next sign-in would not replace. The browser must therefore post the form again, to the exact address.
         var path = context.Request.Path;
-        if (path.Value!.EndsWith('/'))
+        if (path.Value != Address)
         {
-            PostAgain(context, $"../{Name}");
+            context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
+            context.Response.Headers.Location = DashboardPath.LinkFrom(path, Name);
             return;
         }
 
         TokenCookie.Set(context, token);
-        if (path == InsideDashboard)
-        {
-            context.Response.StatusCode = StatusCodes.Status303SeeOther;
-            context.Response.Headers.Location = DashboardPath.LinkFrom(path);
-            return;
-        }
-
-        // The cookie of the dashboard's directory takes precedence, and may be an earlier user's. Only a response from that directory can
-        // replace it behind any proxy, so the browser must post the form there as well.
-        PostAgain(context, DashboardPath.LinkFrom(path, Name));
-    }
-
-    private static void PostAgain(HttpContext context, string location)
-    {
-        context.Response.StatusCode = StatusCodes.Status307TemporaryRedirect;
-        context.Response.Headers.Location = location;
+        context.Response.StatusCode = StatusCodes.Status303SeeOther;
+        context.Response.Headers.Location = DashboardPath.LinkFrom(path);
     }
 
     private static Task ShowAsync(HttpContext context, int status, string message)

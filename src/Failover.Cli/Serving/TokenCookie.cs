@@ -19,16 +19,8 @@ internal static class TokenCookie
     /// </summary>
     public static void Set(HttpContext context, string token) => context.Response.Cookies.Append(Name, token, OptionsFor(context.Request));
 
-    /// <summary>Deletes the cookie of a path, or of the request's directory if the path is null.</summary>
-    public static void Delete(HttpContext context, string? path)
-    {
-        var options = OptionsFor(context.Request);
-        options.Path = path;
-        options.Expires = DateTimeOffset.UnixEpoch;
-
-        // Cookies.Delete would remove the response's headers for other paths.
-        context.Response.Cookies.Append(Name, "", options);
-    }
+    /// <summary>Deletes the cookie of the request's directory.</summary>
+    public static void Delete(HttpContext context) => context.Response.Cookies.Delete(Name, OptionsFor(context.Request));
 
     // Lax lets a link from another site open the dashboard. That is safe, because a GET changes nothing and CsrfGuard protects the commands
     // and the sign-out. The origin reveals a proxy that terminates TLS.

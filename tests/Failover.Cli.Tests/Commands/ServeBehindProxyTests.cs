@@ -13,8 +13,8 @@ public sealed class ServeBehindProxyTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("/", "/", "/failover/", "", "failover", "failover/index.html", "failover/css/base.css", "sign-in", "sign-in/")]
-    [InlineData("/a/ops/", "/", "/a/ops/failover/", "", "failover", "failover/css/base.css", "sign-in", "sign-in/", "failover/sign-in/")]
+    [InlineData("/", "/", "/failover/", "", "failover", "failover/index.html", "failover/css/base.css", "Failover/", "FAILOVER/Sign-In/")]
+    [InlineData("/a/ops/", "/", "/a/ops/failover/", "", "failover", "failover/css/base.css", "failover/sign-in/", "Failover/")]
     [InlineData("/ops/", "/failover/", "/ops/", "", "css/base.css", "sign-in/")]
     public async Task A_browser_signs_in_below_any_path(string published, string target, string dashboard, params string[] entries)
     {

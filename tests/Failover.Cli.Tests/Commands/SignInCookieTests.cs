@@ -68,18 +68,16 @@ public sealed class SignInCookieTests
         await host.StartAsync(Token);
         using var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri(host.Urls.Single()) };
         using var form = new FormUrlEncodedContent([KeyValuePair.Create("token", AlicesToken)]);
-        using var signedIn = await browser.PostAsync("/sign-in", form, Token);
+        using var atRoot = await browser.PostAsync("/sign-in", form, Token);
+        Assert.Equal(HttpStatusCode.NotFound, atRoot.StatusCode);
+        using var signedIn = await browser.PostAsync("/failover/sign-in", form, Token);
 
-        Assert.Equal(HttpStatusCode.NotFound, await SignOutAsync(HttpMethod.Get, "/failover/", "Sec-Fetch-Site", "same-origin"));
-        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "/failover/", "Sec-Fetch-Site", "same-site"));
-        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "/failover/", "Origin", $"http://127.0.0.1:{port.Number}"));
-        foreach (var page in new[] { "", "failover/", "/failover; domain=example/", new string('/', 257) })
-        {
-            Assert.Equal(HttpStatusCode.BadRequest, await SignOutAsync(HttpMethod.Post, page, "Sec-Fetch-Site", "same-origin"));
-        }
+        Assert.Equal(HttpStatusCode.NotFound, await SignOutAsync(HttpMethod.Get, "Sec-Fetch-Site", "same-origin"));
+        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "Sec-Fetch-Site", "same-site"));
+        Assert.Equal(HttpStatusCode.Forbidden, await SignOutAsync(HttpMethod.Post, "Origin", $"http://127.0.0.1:{port.Number}"));
 
         Assert.True(await CanSignOutAsync());
-        Assert.Equal(HttpStatusCode.NoContent, await SignOutAsync(HttpMethod.Post, "/failover/", "Origin", host.Urls.Single()));
+        Assert.Equal(HttpStatusCode.NoContent, await SignOutAsync(HttpMethod.Post, "Origin", host.Urls.Single()));
         Assert.Equal(HttpStatusCode.Unauthorized, (await Assert.ThrowsAsync<HttpRequestException>(CanSignOutAsync)).StatusCode);
 
         browser.DefaultRequestHeaders.Authorization = new("Bearer", AlicesToken);
@@ -87,10 +85,9 @@ public sealed class SignInCookieTests
 
         async Task<bool> CanSignOutAsync() => (bool)(await browser.GetFromJsonAsync<JsonNode>("/failover/permissions", Token))!["canSignOut"]!;
 
-        async Task<HttpStatusCode> SignOutAsync(HttpMethod method, string page, string header, string value)
+        async Task<HttpStatusCode> SignOutAsync(HttpMethod method, string header, string value)
         {
             using var request = new HttpRequestMessage(method, "/failover/sign-out");
-            request.Headers.Add("Failover-Page-Path", page);
             request.Headers.Add(header, value);
             using var response = await browser.SendAsync(request, Token);
             return response.StatusCode;

@@ -72,9 +72,9 @@ export async function act(path, body) {
   }
 }
 
-/** Deletes the cookies of the CLI's sign-in. The member needs the page's path for that, which a proxy may have changed. */
+/** Deletes the cookie of the CLI's sign-in. */
 export async function signOut() {
-  const response = await ask('sign-out', { method: 'POST', headers: { 'Failover-Page-Path': location.pathname } }, READ_PATIENCE_MS);
+  const response = await ask('sign-out', { method: 'POST' }, READ_PATIENCE_MS);
   if (response.status !== 204) {
     const problem = await response.json().catch(() => null);
     throw new ApiError(response.status, problem?.detail ?? `status ${response.status}`);
