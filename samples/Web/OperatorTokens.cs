@@ -19,10 +19,12 @@ internal sealed partial class OperatorTokens(
 {
     public static void AddTo(WebApplicationBuilder builder)
     {
-        // Kubernetes and systemd pass on a reference to a missing variable as text, which anyone could guess.
-        if (Operators(builder.Configuration).FirstOrDefault(entry => Variable().IsMatch(entry.Value!.Trim())) is { } unexpanded)
+        foreach (var entry in Operators(builder.Configuration))
         {
-            throw new InvalidOperationException($"{unexpanded.Path} refers to a variable that was not expanded. Set it to the token.");
+            if (FindProblem(entry.Value!.Trim()) is { } problem)
+            {
+                throw new InvalidOperationException($"{entry.Path} {problem}. Set it to the token itself.");
+            }
         }
 
         if (Operators(builder.Configuration).Any())
@@ -52,8 +54,25 @@ internal sealed partial class OperatorTokens(
         return Task.FromResult(AuthenticateResult.NoResult());
     }
 
+    /// <summary>Anyone could guess a path, or the name of a missing variable, which Kubernetes and systemd pass on as text.</summary>
+    private static string? FindProblem(string token) => token switch
+    {
+        _ when Variable().IsMatch(token) => "refers to a variable that was not expanded",
+        _ when FilePath().IsMatch(token) || File.Exists(token) => "is the path of a file, which is not read",
+        ['"', .., '"'] or ['\'', .., '\''] => "is in quotes, which docker --env-file does not remove",
+        _ => null,
+    };
+
     [GeneratedRegex(@"\$\{\w+.*\}|\$\(\w+.*\)|^\$[A-Z_][A-Z0-9_]*$|^%\w+%$")]
     private static partial Regex Variable();
+
+    /// <summary>Matches a path, but not a base64 token that begins with a slash.</summary>
+    [GeneratedRegex("""
+        ^( \.\.? | ~ | \$\w+ | %\w+% | [A-Za-z]: | \\ | file: | /?secrets | /(run|etc|var|mnt|opt|srv|tmp|usr|home|root|Users) )
+          [/\\][\w./\\-]+$
+        | ^/(?![A-Za-z0-9/]*[A-Z][A-Za-z0-9/]*$)[\w./-]+$
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex FilePath();
 
     private static IEnumerable<IConfigurationSection> Operators(IConfiguration configuration) =>
         configuration.GetSection("Operators").GetChildren().Where(entry => !string.IsNullOrWhiteSpace(entry.Value));

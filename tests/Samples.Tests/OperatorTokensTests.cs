@@ -18,6 +18,7 @@ public sealed partial class OperatorTokensTests
             ["Failover__Member"] = "n1",
             ["Failover__Members__n1"] = $"127.0.0.1:{port.Number}",
             ["Operators__admin"] = "the-token-of-admin",
+            ["Operators__base64"] = "/k3JdP0q/7mZx+Ue1WbA9Q==",
             ["Operators__unset"] = "",
         };
         await using var web = new RunningSample("Web", [], environment, "--urls=http://127.0.0.1:0");
@@ -25,6 +26,7 @@ public sealed partial class OperatorTokensTests
         await web.LineAsync("leading in term 1");
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync("the-token-of-admin"));
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync("/k3JdP0q/7mZx+Ue1WbA9Q=="));
         Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync("another-token"));
         Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync(""));
 
@@ -36,14 +38,17 @@ public sealed partial class OperatorTokensTests
         }
     }
 
-    [Fact]
-    public async Task An_unexpanded_variable_stops_the_sample()
+    [Theory]
+    [InlineData("$(FAILOVER_ADMIN_TOKEN)", "refers to a variable")]
+    [InlineData("/run/secrets/token", "is the path of a file")]
+    [InlineData("\"the-token-of-admin\"", "is in quotes")]
+    public async Task A_value_that_is_not_the_token_itself_stops_the_sample(string value, string problem)
     {
-        var environment = new Dictionary<string, string> { ["Operators__admin"] = "$(FAILOVER_ADMIN_TOKEN)" };
+        var environment = new Dictionary<string, string> { ["Operators__admin"] = value };
         await using var web = new RunningSample("Web", [], environment, "--urls=http://127.0.0.1:0");
 
         await Eventually.TrueAsync(
-            () => web.Output.Contains("Operators:admin refers to a variable", StringComparison.Ordinal) && web.HasExited,
+            () => web.Output.Contains($"Operators:admin {problem}", StringComparison.Ordinal) && web.HasExited,
             () => web.Output);
     }
 

@@ -57,6 +57,16 @@ internal sealed partial class TokenRegistry
             return "it refers to a variable that was not expanded, so anyone who knows the variable's name could sign in";
         }
 
+        if (token is ['"', .., '"'] or ['\'', .., '\''])
+        {
+            return "it is in quotes, which would be part of the token (unlike a shell, docker --env-file keeps them)";
+        }
+
+        if (FilePath().IsMatch(token) || File.Exists(token))
+        {
+            return "it is the path of a file, which is not read, so anyone who knows the path could sign in";
+        }
+
         return token.Length >= MinTokenLength && PlainText.IsVisibleAscii(token)
             ? null
             : $"a token needs at least {MinTokenLength} ASCII characters, without spaces";
@@ -102,4 +112,15 @@ internal sealed partial class TokenRegistry
         | ^["']?( \$(env:)?[A-Z_][A-Z0-9_]* | %[A-Za-z_]\w*% | \$\(.+\) | \$?\{\{.+\}\} )["']?$
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Variable();
+
+    /// <summary>
+    /// Matches a path by its beginning. A base64 token can also begin with a slash, so a text that has capital letters and only the
+    /// characters of base64 matches only below a well-known directory.
+    /// </summary>
+    [GeneratedRegex("""
+        ^( \.\.? | ~ | \$\w+ | %\w+% | [A-Za-z]: | \\ | file: | /?secrets | /(run|etc|var|mnt|opt|srv|tmp|usr|home|root|Users) )
+          [/\\][\w./\\-]+$
+        | ^/(?![A-Za-z0-9/]*[A-Z][A-Za-z0-9/]*$)[\w./-]+$
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex FilePath();
 }
