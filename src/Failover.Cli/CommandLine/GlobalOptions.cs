@@ -71,6 +71,17 @@ internal sealed class GlobalOptions
                 }
             }
         });
+        foreach (var option in new[] { Certificate, Key, Authority })
+        {
+            option.Validators.Add(result =>
+            {
+                if (result.Tokens.Any(token => KeyText.IsIn(token.Value) && !File.Exists(token.Value)))
+                {
+                    result.AddError($"{option.Name} {KeyText.Problem}");
+                }
+            });
+        }
+
         foreach (var option in new Option[] { Servers, Context, Output, Timeout, Token, Certificate, Key, Authority })
         {
             root.Options.Add(option);

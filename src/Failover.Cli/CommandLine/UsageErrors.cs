@@ -38,9 +38,11 @@ internal static class UsageErrors
         var command = parse.CommandResult.Command;
         if (typed.StartsWith('-'))
         {
-            return $"Unknown option {typed}.{AdviseOnOption(parse.CommandResult, typed.Split('=')[0])}";
+            var name = typed.Split('=')[0];
+            return $"Unknown option {(KeyText.IsIn(typed) ? KeyText.Hide(name) : typed)}.{AdviseOnOption(parse.CommandResult, name)}";
         }
 
+        typed = KeyText.Hide(typed);
         if (command is CliCommand { Subcommands.Count: 0 })
         {
             return $"Unexpected argument: {typed}.{AdviseOnArgument(parse, typed)}";

@@ -73,7 +73,10 @@ internal abstract class HostCommand : CliCommand
         {
             if (result.Tokens is [var file] && !File.Exists(file.Value))
             {
-                result.AddError($"--settings: there is no file '{file.Value}'.");
+                // The content of a settings file may include tokens and passwords.
+                result.AddError(file.Value.AsSpan().ContainsAny('{', '\n') || KeyText.IsIn(file.Value)
+                    ? "--settings must be the path of a file, not its content. Save the JSON in a file, and specify that file's path."
+                    : $"--settings: there is no file '{file.Value}'.");
             }
         });
         foreach (var option in new Option[] { _member, _members, _join, _listen, _data, _auditFile, _http, _settings, _anonymous })

@@ -117,7 +117,7 @@ internal static class HandlerFactory
         {
             var wrong = error.Part == CertificatePart.Certificate ? file : keyFile ?? file;
             throw CliException.Usage(
-                $"The client certificate cannot be read: {wrong}: {error.Message}",
+                $"The client certificate cannot be read: {KeyText.Hide(wrong)}: {error.Message}",
                 "--cert must be a PEM file with the certificate, and --key a PEM file with its unencrypted private key.",
                 $"With a client certificate, pass the key of a group's election with {GroupKeyOption.Name}.");
         }
@@ -157,7 +157,8 @@ internal static class HandlerFactory
         }
         catch (CertificateFileException error)
         {
-            throw CliException.Usage($"The certificate authority cannot be read: {file}: {error.Message}", "--cacert needs a PEM file.");
+            throw CliException.Usage(
+                $"The certificate authority cannot be read: {KeyText.Hide(file)}: {error.Message}", "--cacert needs a PEM file.");
         }
 
         return (_, certificate, chain, errors) =>

@@ -204,12 +204,30 @@ internal sealed class VoterHost : IAsyncDisposable
         }
         else if (options.Urls.Count > 0)
         {
+            var settings = KestrelSettings(configuration, options);
+            CheckCertificatePaths(settings);
             builder.WebHost.UseUrls([.. options.Urls]);
-            builder.WebHost.ConfigureKestrel(kestrel => kestrel.Configure(KestrelSettings(configuration, options)));
+            builder.WebHost.ConfigureKestrel(kestrel => kestrel.Configure(settings));
         }
-        else if (!places.Any(place => configuration.GetSection(place).Exists()))
+        else
         {
-            builder.WebHost.UseUrls(ServerAddress.DefaultUrl);
+            CheckCertificatePaths(configuration.GetSection("Kestrel"));
+            if (!places.Any(place => configuration.GetSection(place).Exists()))
+            {
+                builder.WebHost.UseUrls(ServerAddress.DefaultUrl);
+            }
+        }
+    }
+
+    /// <summary>Kestrel repeats a path that it cannot open, both in its log and in its exception.</summary>
+    private static void CheckCertificatePaths(IConfiguration kestrel)
+    {
+        foreach (var (key, value) in kestrel.AsEnumerable(makePathsRelative: true))
+        {
+            if (key.EndsWith("Path", StringComparison.OrdinalIgnoreCase) && KeyText.IsIn(value) && !File.Exists(value))
+            {
+                throw CliException.Usage($"Kestrel:{key} {KeyText.Problem}");
+            }
         }
     }
 

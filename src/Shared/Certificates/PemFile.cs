@@ -53,7 +53,10 @@ internal sealed class PemFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
-            throw new CertificateFileException(part, error.Message, error);
+            // The system's error repeats the path, so it cannot be the inner exception either.
+            throw KeyText.IsIn(path)
+                ? new CertificateFileException(part, KeyText.Problem)
+                : new CertificateFileException(part, error.Message, error);
         }
     }
 
