@@ -83,7 +83,7 @@ public sealed class DroppedPolicyTests : ProcessTests
             {
                 var client = new Tool();
                 await client.RunAsync("policy", "show", "nightly-report", $"--server={url}");
-                return client.Out.Text.Contains("operator-approved (2 approvals", StringComparison.Ordinal);
+                return client.Out.Text.Contains("operator-approved, 2 approvals", StringComparison.Ordinal);
             });
         }
         finally
