@@ -20,7 +20,8 @@ internal static class UsageErrors
     /// <summary>Returns the message for the first unrecognized argument, or null if there is none.</summary>
     public static string? Explain(ParseResult parse)
     {
-        if (parse.UnmatchedTokens is not [var unmatched, ..])
+        // The unmatched words of serve and run are settings, which would hide the actual error.
+        if (parse.UnmatchedTokens is not [var unmatched, ..] || !parse.CommandResult.Command.TreatUnmatchedTokensAsErrors)
         {
             return null;
         }
