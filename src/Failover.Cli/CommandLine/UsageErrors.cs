@@ -20,7 +20,8 @@ internal static class UsageErrors
     /// <summary>Returns the message for the first unrecognized argument, or null if there is none.</summary>
     public static string? Explain(ParseResult parse)
     {
-        if (parse.UnmatchedTokens is not [var unmatched, ..])
+        // The unmatched words of serve and run are settings, which would hide the actual error.
+        if (parse.UnmatchedTokens is not [var unmatched, ..] || !parse.CommandResult.Command.TreatUnmatchedTokensAsErrors)
         {
             return null;
         }
@@ -38,9 +39,11 @@ internal static class UsageErrors
         var command = parse.CommandResult.Command;
         if (typed.StartsWith('-'))
         {
-            return $"Unknown option {typed}.{AdviseOnOption(parse.CommandResult, typed.Split('=')[0])}";
+            var name = typed.Split('=')[0];
+            return $"Unknown option {(KeyText.IsIn(typed) ? KeyText.Hide(name) : typed)}.{AdviseOnOption(parse.CommandResult, name)}";
         }
 
+        typed = KeyText.Hide(typed);
         if (command is CliCommand { Subcommands.Count: 0 })
         {
             return $"Unexpected argument: {typed}.{AdviseOnArgument(parse, typed)}";
