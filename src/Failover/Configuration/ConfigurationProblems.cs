@@ -68,11 +68,11 @@ internal sealed class ConfigurationProblems(string section)
         }
     }
 
-    /// <summary>Formats a value for a message.</summary>
+    /// <summary>Formats a value for a message, unless it is a key that was given instead of a path.</summary>
     public static string Show(object? value) => value switch
     {
         null => "(not set)",
-        string text => $"'{text}'",
+        string text => $"'{KeyText.Hide(text)}'",
         TimeSpan span when span.Duration() < TimeSpan.FromSeconds(1) => Invariant(span.TotalMilliseconds, "ms"),
         TimeSpan span when span.Duration() < TimeSpan.FromMinutes(1) => Invariant(span.TotalSeconds, "s"),
         TimeSpan span => span.ToString("c", CultureInfo.InvariantCulture),

@@ -66,6 +66,8 @@ public sealed class SecretTextTests : ProcessTests
         foreach (var text in forms)
         {
             AssertHidden(text, AsksForPath, await FailAsync($"--Failover:Tls:{setting}={text}"));
+            AssertHidden(text, "Remove them", await FailAsync($"--Failover:Tls:{setting}=\"{text}\""));
+            AssertHidden(text, "is not a setting", await FailAsync($"--Failover:Tls:{setting}Text={text}"));
         }
     }
 
