@@ -193,7 +193,14 @@ public sealed class SecondClusterTests : IAsyncDisposable
         await _cluster.CrashAsync("n3");
 
         _changeAddress = options => options.Members["n1"] = network.AddressOf("n3").ToString()!;
+
+        // Until its first commit, n1 has no history that distinguishes it from the voter that n2 is looking for.
+        network.Pause("n2");
+        network.Pause("n4");
         await _cluster.Members.StartAsync("n1");
+        await _cluster.LeadsAsync("n1");
+        network.Resume("n2");
+        network.Resume("n4");
 
         await AssertIgnoresOtherClusterAsync();
     }
