@@ -25,8 +25,13 @@ internal sealed class OutageMonitor(
     /// <summary>How long the Raft channels may take to open after a start or a membership change.</summary>
     private static readonly TimeSpan LinkTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>How long the probes and links of a process that has just started may fail although its peers are healthy.</summary>
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
+
     private long _since = timeProvider.GetTimestamp();
     private long? _warnedAt;
+    private long? _openedAt;
+    private bool _hasHadSession;
     private bool? _wasVoter;
     private IReadOnlyList<string> _awaited = [];
 
@@ -38,6 +43,9 @@ internal sealed class OutageMonitor(
 
     /// <summary>Returns whether the Raft channels to and from a voter are both open.</summary>
     public required Func<string, bool> IsLinkedTo { get; init; }
+
+    /// <summary>Returns whether this member's port and log have started. No voter can link to it before that.</summary>
+    public required Func<bool> IsOpen { get; init; }
 
     /// <summary>Returns the members that a new cluster still needs in order to bootstrap; empty afterwards.</summary>
     public required Func<IReadOnlyList<string>> Awaited { get; init; }
@@ -58,6 +66,7 @@ internal sealed class OutageMonitor(
         RestartIfRoleChanged(isVoter: true);
         if (HasSession)
         {
+            _hasHadSession = true;
             Restart();
             Publish(null);
             return;
@@ -72,13 +81,16 @@ internal sealed class OutageMonitor(
 
         var outageDelay = 2 * LeaseDuration > WarnAfter ? 2 * LeaseDuration : WarnAfter;
         var isDue = TakeWarning(awaited.Count > 0 ? BootstrapTimeout : outageDelay);
+
+        // Decided before the probes, because one that began during the start may time out after it.
+        var isStarting = awaited.Count == 0 && IsStarting();
         var findings = await ProbeOthers(cancellationToken).ConfigureAwait(false);
         if (awaited.Count == 0 && timeProvider.GetElapsedTime(_since) >= LinkTimeout)
         {
             findings = [.. findings.Select(CheckLink)];
         }
 
-        Publish(Describe(findings, Awaited()));
+        Publish(isStarting && MayHaveMajority(findings) ? null : Describe(findings, Awaited()));
         if (isDue && !HasSession)
         {
             Warn(findings);
@@ -150,6 +162,17 @@ internal sealed class OutageMonitor(
         return new Outage(
             $"No majority: this member has no link to {unlinked}. Check that DNS and firewalls let the voters connect in both directions.",
             missing);
+    }
+
+    /// <summary>Whether a majority remains without the voters that are certainly down.</summary>
+    private static bool MayHaveMajority(IReadOnlyList<PeerFinding> others) =>
+        others.Count(finding => !finding.IsRefused) + 1 >= VoterSet.QuorumOf(others.Count + 1);
+
+    /// <summary>Whether a failed probe or a missing link may still be caused by this member's own start.</summary>
+    private bool IsStarting()
+    {
+        _openedAt ??= IsOpen() ? timeProvider.GetTimestamp() : null;
+        return !_hasHadSession && (_openedAt is not { } openedAt || timeProvider.GetElapsedTime(openedAt) < StartTimeout);
     }
 
     /// <summary>A voter responds to a probe even if it cannot connect back, and then it accepts no Raft channel either.</summary>

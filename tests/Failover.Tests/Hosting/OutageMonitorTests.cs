@@ -15,6 +15,7 @@ namespace Failover.Tests.Hosting;
 public sealed class OutageMonitorTests : IDisposable
 {
     private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     private readonly FakeTimeProvider _clock = new();
     private readonly LogRecorder _log = new();
@@ -23,6 +24,8 @@ public sealed class OutageMonitorTests : IDisposable
     private string? _ownProblem;
     private IReadOnlyList<string> _awaited = [];
     private bool _isLinked = true;
+    private bool _isOpen = true;
+    private TimeSpan _probeTime;
     private IReadOnlyList<PeerFinding> _others = [new("b", false, "b is away"), new("c", false, "c is away")];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -61,6 +64,59 @@ public sealed class OutageMonitorTests : IDisposable
         await RunAsync(monitor, WarnAfter);
         Assert.Equal((3030, $"No coordinator for 10 s: 2 of 3 members are needed, and {expected}"), Assert.Single(_log.Entries));
         Assert.Equal(isLinked ? null : "No majority: this member has no link to b", _feed.Outage?.Text.Split('.')[0]);
+    }
+
+    [Theory]
+    [InlineData(false, "No majority: b and c are not responding")]
+    [InlineData(true, "No majority: this member has no link to b, c")]
+    public async Task A_starting_voter_reports_no_lost_majority_until_its_probes_have_had_time(bool respond, string expected)
+    {
+        (_isOpen, _isLinked, _others) = (false, false, [new("b", respond, "b"), new("c", respond, "c")]);
+        var (monitor, change) = (Create(), _feed.NextChange);
+
+        // The time for opening the data directory does not count.
+        await RunAsync(monitor, 2 * StartTimeout);
+        _isOpen = true;
+        await RunAsync(monitor, StartTimeout);
+        Assert.False(change.IsCompleted, _feed.Outage?.Text);
+
+        await RunAsync(monitor, TimeSpan.FromSeconds(1));
+        Assert.Equal(expected, _feed.Outage?.Text.Split('.')[0]);
+    }
+
+    [Fact]
+    public async Task A_probe_that_began_during_the_start_proves_no_lost_majority()
+    {
+        _probeTime = 2 * StartTimeout;
+        var monitor = Create();
+
+        await monitor.CheckVoterAsync(Cancellation);
+        Assert.Null(_feed.Outage);
+
+        await monitor.CheckVoterAsync(Cancellation);
+        Assert.Equal(["b", "c"], _feed.Outage?.UnreachableVoters);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_starting_voter_reports_a_lost_majority_at_once_only_if_refused_connections_prove_it(bool bothRefuse)
+    {
+        _others = [_others[0] with { IsRefused = true }, _others[1] with { IsRefused = bothRefuse }];
+
+        await Create().CheckVoterAsync(Cancellation);
+
+        Assert.Equal(bothRefuse, _feed.Outage is not null);
+    }
+
+    [Fact]
+    public async Task A_starting_voter_reports_the_members_that_a_new_cluster_awaits_at_once()
+    {
+        _awaited = ["c"];
+
+        await Create().CheckVoterAsync(Cancellation);
+
+        Assert.StartsWith("This cluster has not bootstrapped", _feed.Outage?.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -141,7 +197,11 @@ public sealed class OutageMonitorTests : IDisposable
     public async Task The_status_names_the_unreachable_voters_until_there_is_a_session()
     {
         var monitor = Create();
+        _lease.Value = CreateLease();
+        await RunAsync(monitor, TimeSpan.FromSeconds(1));
 
+        // After its first session, even a voter that has just started reports the loss at once.
+        _lease.Value = null;
         await RunAsync(monitor, TimeSpan.FromSeconds(1));
         Assert.Equal(["b", "c"], _feed.Outage?.UnreachableVoters);
 
@@ -260,9 +320,14 @@ public sealed class OutageMonitorTests : IDisposable
         var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Voters = new(new(members)) };
         return new OutageMonitor(options, _feed, _lease, _clock, _log)
         {
-            ProbeOthers = _ => Task.FromResult(_others),
+            ProbeOthers = _ =>
+            {
+                _clock.Advance(_probeTime);
+                return Task.FromResult(_others);
+            },
             Probe = (_, _) => Task.FromResult(new ProbeResult(ProbeOutcome.Refused)),
             IsLinkedTo = _ => _isLinked,
+            IsOpen = () => _isOpen,
             Awaited = () => _awaited,
             OwnProblem = () => _ownProblem,
         };

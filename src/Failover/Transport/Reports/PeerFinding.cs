@@ -9,6 +9,9 @@ internal sealed record PeerFinding(string Member, bool Responds, string Descript
     /// <summary>Whether it responded, but lacks a Raft channel to or from this member.</summary>
     public bool IsUnlinked { get; init; }
 
+    /// <summary>Whether its host refused the connection. Unlike a timeout, that cannot be caused by a delay in this process.</summary>
+    public bool IsRefused { get; init; }
+
     /// <summary>Whether it can form a majority together with this member.</summary>
     public bool IsReachable => Responds && !IsUnlinked;
 }

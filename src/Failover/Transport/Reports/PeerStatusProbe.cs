@@ -22,14 +22,14 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortConnector 
     {
         var started = timeProvider.GetTimestamp();
         var problem = await FindProblemAsync(member, voters.Members[member], cancellationToken).ConfigureAwait(false);
-        var result = problem ?? string.Create(
+        var result = problem?.Text ?? string.Create(
             CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
-        return new PeerFinding(
-            member, problem is null, $"{member} at {voters.AddressOf(member)} ({result}{DescribeDifferences(member, voters)})");
+        var description = $"{member} at {voters.AddressOf(member)} ({result}{DescribeDifferences(member, voters)})";
+        return new PeerFinding(member, problem is null, description) { IsRefused = problem is { IsRefused: true } };
     }
 
     /// <summary>Returns why the member is unavailable to this one, or null if it is available.</summary>
-    private async Task<string?> FindProblemAsync(string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<Problem?> FindProblemAsync(string member, EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
@@ -44,17 +44,17 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortConnector 
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return isConnected
+            return new Problem(isConnected
                 ? "the connection was accepted, but the handshake timed out"
-                : "no response: the host is down, or a firewall is dropping packets";
+                : "no response: the host is down, or a firewall is dropping packets");
         }
         catch (SocketException error)
         {
-            return Describe(error);
+            return new Problem(Describe(error), error.SocketErrorCode == SocketError.ConnectionRefused);
         }
         catch (IOException error)
         {
-            return error.Message;
+            return new Problem(error.Message);
         }
     }
 
@@ -89,4 +89,6 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortConnector 
         SocketError.TimedOut => "no response: the host is down, or a firewall is dropping packets",
         _ => error.Message,
     };
+
+    private sealed record Problem(string Text, bool IsRefused = false);
 }

@@ -29,7 +29,7 @@ public sealed class PeerStatusProbeTests
                 Assert.StartsWith($"b at {cluster.Addresses["b"]} (responded in ", b.Description, StringComparison.Ordinal);
             },
             gone => Assert.Equal(
-                new PeerFinding("c", false, $"c at {cluster.Addresses["c"]} (connection refused)"), gone));
+                new PeerFinding("c", false, $"c at {cluster.Addresses["c"]} (connection refused)") { IsRefused = true }, gone));
     }
 
     [Fact]
@@ -89,6 +89,7 @@ public sealed class PeerStatusProbeTests
 
         var b = Assert.Single(await findings, finding => finding.Member == "b");
         Assert.False(b.Responds);
+        Assert.False(b.IsRefused);
         Assert.Contains("the connection was accepted, but the handshake timed out", b.Description, StringComparison.Ordinal);
     }
 }
