@@ -16,7 +16,11 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     public RejectionAdvice? Rejection { get; private init; }
 
     /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
-    public static VacancyReport? Of(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem>? keySources = null)
+    public static VacancyReport? Of(
+        ClusterState state,
+        ElectionState election,
+        IReadOnlyList<KeySourceProblem>? keySources = null,
+        IReadOnlyCollection<string>? voters = null)
     {
         if (!election.IsVacant)
         {
@@ -24,7 +28,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         }
 
         var cause = DescribeCause(state, election);
-        var obstacle = FindObstacle(state, election, keySources ?? []);
+        var obstacle = FindObstacle(state, election, keySources ?? [], voters);
         var forecast = HasServiceFailedRepeatedly(election)
             ? "; the service keeps failing, so the next leader will probably fail as well unless the error is fixed first"
             : "";
@@ -37,8 +41,10 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     }
 
     /// <summary>How one operator can lower the election's required approvals, and restore them.</summary>
-    public static ApprovalOverride OverrideOf(ClusterState state, ElectionState election) => new(
-        election.Policy.Approvals, election.IsPolicySetByOperator, ConfiguredPolicy.Of(state, election) is { ConfiguredOtherwise: [] });
+    public static ApprovalOverride OverrideOf(ClusterState state, ElectionState election, IReadOnlyCollection<string>? voters) => new(
+        election.Policy.Approvals,
+        election.IsPolicySetByOperator,
+        ConfiguredPolicy.Of(state, election, voters) is { ConfiguredOtherwise: [] });
 
     /// <summary>Whether no running member has joined the election while a key source fails, so that its key may still be in use.</summary>
     public static bool AwaitsKeySource(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources) =>
@@ -70,7 +76,8 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             ? $"{last.Leader.Member} was deposed by {deposal.Actor}{(deposal.Reason is null ? "" : $" ({deposal.Reason})")}"
             : DisplayText.Vacancy(election.Cause, election.Reason);
 
-    private static Obstacle FindObstacle(ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources)
+    private static Obstacle FindObstacle(
+        ClusterState state, ElectionState election, IReadOnlyList<KeySourceProblem> keySources, IReadOnlyCollection<string>? voters)
     {
         var explain = $"explain {election.Name}";
         if (AwaitsKeySource(state, election, keySources))
@@ -90,7 +97,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return new Obstacle($"it is {VacancyText.Of(pause)}", $"resume {election.Name}");
         }
 
-        if (FindRejection(state, election) is { } rejection)
+        if (FindRejection(state, election, voters) is { } rejection)
         {
             return DescribeRejection(election, rejection);
         }
@@ -133,7 +140,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     private static IEnumerable<string> FindEligible(ClusterState state, ElectionState election) =>
         election.Candidates.Keys.Where(member => Eligibility.Check(state, election, member) is null);
 
-    private static RejectionAdvice? FindRejection(ClusterState state, ElectionState election)
+    private static RejectionAdvice? FindRejection(ClusterState state, ElectionState election, IReadOnlyCollection<string>? voters)
     {
         if (election.PassedOver.IsEmpty || election.Request?.Candidate is not null)
         {
@@ -142,7 +149,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
 
         var sessions = FindEligible(state, election).Select(member => state.SessionOf(member)?.Id);
         return RejectionAdvice.FindIfAllRejected(sessions, election.PassedOver) is { } rejected
-            ? new(rejected, election.Request, ApprovalRules.OneOperatorDecides(election) ? null : OverrideOf(state, election))
+            ? new(rejected, election.Request, ApprovalRules.OneOperatorDecides(election) ? null : OverrideOf(state, election, voters))
             : null;
     }
 

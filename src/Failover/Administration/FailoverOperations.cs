@@ -358,9 +358,8 @@ internal sealed class FailoverOperations(
             return true;
         }
 
-        var state = feed.State;
-        return state.Elections.TryGetValue(electionName, out var election)
-            && (policy == election.Policy.Name || policy == ConfiguredPolicy.Of(state, election)?.Policy.Name);
+        return FindElection(electionName) is { } election
+            && (policy == election.Policy.Name || policy == election.ConfiguredPolicy?.Name);
     }
 
     /// <summary>Records the rejection of a malformed command in the audit trail, if the command has a valid actor.</summary>

@@ -14,7 +14,7 @@ internal sealed class ClusterEventReporter(
     private const string NoReason = "no reason given";
 
     private readonly LeaderChangeReporter _leaders = new(context, isOwn, logger, leaderLogger);
-    private readonly PolicyReporter _policies = new(context.Settings.Session, context.Settings.Coordinator.Members, logger);
+    private readonly PolicyReporter _policies = new(context.Settings.Session, context.Settings.FindVoters, logger);
     private readonly RequestReporter _requests = new(context, logger);
     private bool _hasChanges;
 

@@ -25,6 +25,9 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
     /// <summary>The registration for each group in which this member is a candidate. A join fills in the election's name.</summary>
     public IReadOnlyDictionary<string, Registration> Groups { get; init; } = FrozenDictionary<string, Registration>.Empty;
 
+    /// <summary>Returns the voters that this member knows. The settings of a non-voting member need not name them.</summary>
+    public Func<IReadOnlyCollection<string>> FindVoters { get; init; } = () => Coordinator.Members;
+
     /// <summary>Derives the settings of a new process. Options that no other layer needs are read directly.</summary>
     public static DriverSettings Create(FailoverOptions options, ClusterSettings settings, CurrentVoters voters)
     {
@@ -83,6 +86,7 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
         };
         return new DriverSettings(session, coordinator)
         {
+            FindVoters = () => [.. voters.Value.Members.Keys],
             MaxThreadPoolDelay = maxThreadPoolDelay,
             QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure,
             Groups = settings.Groups.Where(group => options.IsCandidateOf(group.Value))

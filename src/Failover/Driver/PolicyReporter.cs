@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Driver;
 
 /// <summary>Describes when and why the cluster's policy differs from this member's configuration (events 1511 and 1513).</summary>
-internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<string> members, ILogger logger)
+internal sealed class PolicyReporter(MemberSettings member, Func<IReadOnlyCollection<string>> findVoters, ILogger logger)
 {
     private readonly Dictionary<string, PromotionPolicy> _configured = member.AllRegistrations.ToDictionary(
         registration => registration.Election, registration => registration.Policy, StringComparer.Ordinal);
@@ -71,8 +71,11 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
             return $"An operator has set it. Run 'failover policy reset {election.Name} --reason TEXT' to use the configured policy again";
         }
 
-        var others = ConfiguredPolicy.FindAwaitedVoters(state, election, state.VotersOr(members))
-            .Union(election.Candidates.Values.Where(candidate => candidate.Policy != configured).Select(candidate => candidate.Member))
+        var voters = state.VotersOr(findVoters());
+        var others = election.Candidates.Values
+            .Where(candidate => candidate.Policy != configured && !ConfiguredPolicy.IsFormerVoter(state, candidate, voters))
+            .Select(candidate => candidate.Member)
+            .Union(ConfiguredPolicy.FindAwaitedVoters(state, election, voters))
             .Order(StringComparer.Ordinal)
             .ToArray();
         if (others.Length > 0)

@@ -25,8 +25,8 @@ internal static class ElectionStatusMapping
         IReadOnlyCollection<string>? voters = null,
         RepeatedFailureReader? failures = null)
     {
-        var vacancy = VacancyReport.Of(state, election, keySources);
-        var configured = ConfiguredPolicy.Of(state, election);
+        var vacancy = VacancyReport.Of(state, election, keySources, voters);
+        var configured = ConfiguredPolicy.Of(state, election, voters);
         var failure = failures?.Find(election);
         return new ElectionStatus
         {

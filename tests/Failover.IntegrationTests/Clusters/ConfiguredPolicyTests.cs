@@ -51,6 +51,40 @@ public sealed class ConfiguredPolicyTests
     }
 
     [Fact]
+    public async Task A_non_voting_member_names_an_absent_voter_that_its_settings_do_not_list()
+    {
+        using var log = new LogRecorder();
+        var policy = PromotionPolicy.AutomaticName;
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.AddElection("ledger", election => election.Promotion.Policy = policy);
+                failover.Services.AddLogging(logging => logging.AddProvider(log));
+            },
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                for (var index = 0; index < options.Join.Count; index++)
+                {
+                    options.Join[index] = options.Join[index].Split('=')[1];
+                }
+            });
+        await cluster.StartAsync();
+        await cluster.WaitForCandidatesAsync("ledger");
+        await cluster.StopAsync("n3");
+        await cluster.WaitUntilAsync(
+            () => cluster["n1"].Operations().Status.Members.Any(member => member is { Name: "n3", Session: null }),
+            () => "n3 still has a session");
+
+        policy = PromotionPolicy.OperatorApprovedName;
+        await cluster.JoinAsync("x");
+
+        await cluster.WaitUntilAsync(() => log.Of(PolicyDiffers).Any(), () => "x has not logged that its policy differs");
+        Assert.Contains("Waiting for n1, n2, n3", Assert.Single(log.Of(PolicyDiffers)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_voter_without_the_application_accepts_only_the_current_or_configured_custom_policy()
     {
         var hasApplication = false;

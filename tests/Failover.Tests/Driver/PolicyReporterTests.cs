@@ -1,5 +1,6 @@
 using Failover.Elections;
 using Failover.Operations;
+using Failover.Sessions;
 
 namespace Failover.Tests.Driver;
 
@@ -50,10 +51,22 @@ public sealed class PolicyReporterTests : IDisposable
     public void A_non_voting_member_with_other_settings_is_named_but_an_absent_witness_is_not()
     {
         var old = new Candidate("old", 0, Guid.Empty) { Policy = PromotionPolicy.Automatic };
+        _member.OpenSession(new SessionState { Id = new SessionId("old", 1), Process = old.Process, IsNonVoter = true });
 
         _member.Apply([new ElectionState { Name = "e0", Candidates = Ordinal.Empty<Candidate>().Add("n1", Self).Add("old", old) }]);
 
         Assert.Contains("Waiting for n1, old", Assert.Single(_member.Take()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_absent_voter_with_other_settings_is_named_but_a_former_voter_is_not()
+    {
+        var absent = new Candidate("n2", 0, Guid.Empty) { Policy = PromotionPolicy.Automatic };
+        var candidates = Ordinal.Empty<Candidate>().Add("n1", Self).Add("n2", absent).Add("local", absent with { Member = "local" });
+
+        _member.Apply([new ElectionState { Name = "e0", Candidates = candidates }]);
+
+        Assert.Contains("Waiting for n1, n2", Assert.Single(_member.Take()), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -53,6 +53,11 @@ internal sealed class ReporterHarness : IDisposable
         _reporter.Complete(State);
     }
 
+    public void OpenSession(SessionState session) => State = State with
+    {
+        Members = State.Members.SetItem(session.Id.Member, new MemberState { Name = session.Id.Member, Session = session }),
+    };
+
     /// <summary>Creates elections that n2 leads, and discards what is logged about them.</summary>
     public void Start(int count)
     {

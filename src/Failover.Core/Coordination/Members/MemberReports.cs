@@ -85,7 +85,8 @@ internal sealed class MemberReports(TermContext context, NameConflicts names, Re
         election.IsVacant
         && HasWaitingRegistrations
         && (_registrations.Values.Any(own => own.IsWaiting(election.Name))
-            || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
+            || election.Candidates.Values.Any(candidate =>
+                candidate.Policy != election.Policy && !ConfiguredPolicy.IsFormerVoter(context.State, candidate, context.Voters)));
 
     /// <summary>Records why a member is unhealthy, or null if it is healthy. Returns true if this differs from the log.</summary>
     public bool ReportFitness(SessionId session, string? unfit)

@@ -75,7 +75,7 @@ internal sealed class ElectionExplainer(
 
         candidates.SetLeaderships(context.State, index.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
-        var vacancy = VacancyReport.Of(context.State, election, keySources.Summary);
+        var vacancy = VacancyReport.Of(context.State, election, keySources.Summary, context.Voters);
 
         // The log does not show that a candidate has lost its connection.
         var rejection = ranking.Eligible.Count > 0 ? vacancy?.Rejection : null;
@@ -211,7 +211,8 @@ internal sealed class ElectionExplainer(
             {
                 var others = ranking.Eligible.Select(other => other.Session).Except(election.PassedOver.Select(passed => passed.Session));
                 var hasOtherCandidate = others.Any(other => other != request.Candidate);
-                yield return ApprovalChoice.DescribeSplit(request, hasOtherCandidate, VacancyReport.OverrideOf(context.State, election));
+                yield return ApprovalChoice.DescribeSplit(
+                    request, hasOtherCandidate, VacancyReport.OverrideOf(context.State, election, context.Voters));
             }
         }
 

@@ -20,8 +20,9 @@ internal sealed class VacancyAlertWriter(ClusterStatus status, ClusterState stat
     public Alert CreateAlert(VacancyNotice notice)
     {
         var first = notice.Stages[0];
+        string[] voters = [.. status.Members.Where(member => !member.IsJoined).Select(member => member.Name)];
         ElectionStatus[] elections =
-            [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems))];
+            [.. notice.Stages.Select(stage => ElectionStatusMapping.Of(state, stage.Election, status.KeySourceProblems, voters))];
         var advice = DescribeRejections(elections) + AdviseOnCandidates(notice.Subject, elections) + DescribeOperators(elections)
             + (AdviseOnObstacle(elections) ?? AdviseOnNextStep(notice.Subject, elections));
         if (!notice.IsBatch)
