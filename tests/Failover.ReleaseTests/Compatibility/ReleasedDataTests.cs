@@ -35,6 +35,7 @@ public sealed class ReleasedDataTests
     [InlineData("4529711f", "n1", "n2", "n3")]
     [InlineData("4529711f-recovered", "n1")]
     [InlineData("d375e0a0", "n1", "n2", "n3")]
+    [InlineData("62d0ecde", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -93,6 +94,7 @@ public sealed class ReleasedDataTests
     [InlineData("a803751d")]
     [InlineData("4529711f")]
     [InlineData("d375e0a0")]
+    [InlineData("62d0ecde")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
@@ -130,6 +132,29 @@ public sealed class ReleasedDataTests
         await cluster.WaitUntilAsync(() => operations.Status.HasSession, () => "n3 does not follow the recovered cluster");
         Assert.Equal(["n1"], operations.Status.Members.Where(member => !member.IsJoined).Select(member => member.Name));
         Assert.Equal(number, operations.FindElection("reports")?.Request?.Number);
+    }
+
+    [Fact]
+    public async Task A_cluster_that_grew_from_a_single_process_gets_its_configured_policy()
+    {
+        const string Approved = PromotionPolicy.OperatorApprovedName;
+        await using var cluster = new TestCluster(
+            3,
+            failover => failover.AddElection(Election, election => election.Promotion.Policy = Approved),
+            options => options.ClusterId = "shop");
+        var stored = await ExtractAsync(cluster, "62d0ecde-grown");
+        var before = Assert.Single(stored.Elections);
+        Assert.Equal((PromotionPolicy.Automatic, "local to run with the same settings"), (before.Policy, before.PolicyWaitsFor));
+
+        await cluster.StartAsync();
+
+        var operations = cluster["n1"].Operations();
+        await cluster.WaitUntilAsync(
+            () => operations.FindElection(Election) is { Policy.Name: Approved, IsPolicySetByOperator: false, PolicyWaitsFor: null },
+            () => $"the policy waits for {operations.FindElection(Election)?.PolicyWaitsFor}");
+        var records = operations.ReadAudit(after: 0, most: RetainedAuditRecords);
+        Assert.Equal(stored.AuditHead, records.Single(record => record.Number == stored.AuditCount).Hash);
+        Assert.Null(AuditChain.FirstBroken(records));
     }
 
     /// <summary>Returns the status at the time when the archive was written.</summary>

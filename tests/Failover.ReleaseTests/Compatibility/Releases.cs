@@ -13,6 +13,6 @@ internal static class Releases
     public const string V1_11_0 = "0e7d6a77a9de51e7d14cf206354e0c4cfd354840";
 
     /// <summary>The baseline of package validation. .ci/testbed/install.sh reads the commit from this declaration.</summary>
-    public const string Latest = "d375e0a032ee426c96d40ac5d31ddbeec5a6cd13";
-    public const string LatestVersion = "2.0.0";
+    public const string Latest = "62d0ecde4a1cca2b64c5ac5890b3160609fdcd38";
+    public const string LatestVersion = "2.0.1";
 }
