@@ -1,6 +1,6 @@
 namespace Failover.Shared;
 
-/// <summary>Describes configured policies that are not in effect yet, in the same words for the CLI and the dashboard.</summary>
+/// <summary>Describes timeouts, and configured policies that are not in effect yet, in the same words everywhere.</summary>
 internal static class PolicyText
 {
     private const int MaxNotices = 3;
@@ -25,6 +25,14 @@ internal static class PolicyText
             yield return "More policy changes are pending; 'failover policy show \"*\"' lists them.";
         }
     }
+
+    /// <summary>States what happens to a request that is still undecided after a time.</summary>
+    public static string DescribeTimeout(RequestTimeoutAction action, string time) => $"after {time} a request will " + action switch
+    {
+        RequestTimeoutAction.Promote => "promote its candidate",
+        RequestTimeoutAction.Withdraw => "be withdrawn",
+        _ => "be escalated",
+    };
 
     /// <summary>Names a configured policy that differs from the one in effect.</summary>
     public static string? NameOfConfigured(ElectionStatus election) => election.ConfiguredPolicy?.Name == election.Policy.Name
