@@ -66,9 +66,9 @@ internal sealed class PolicyShowCommand : CliCommand
 
         call.Printer.Line();
         var grid = new Grid("SETTING", "VALUE");
-        foreach (var (option, value) in PolicyView.Settings(election.Policy))
+        foreach (var setting in PolicySetting.All)
         {
-            grid.Add(option, Piece.Strong(value));
+            grid.Add(setting.Option, Piece.Strong(setting.ValueIn(election.Policy)));
         }
 
         call.Printer.Grid(grid);

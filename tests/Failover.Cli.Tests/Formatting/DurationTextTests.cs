@@ -1,4 +1,4 @@
-using Failover.Cli.Formatting;
+using Failover.Shared;
 
 namespace Failover.Cli.Tests.Formatting;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Failover.Cli.Formatting;
+namespace Failover.Shared;
 
 /// <summary>Parses and formats durations as a number and a unit, such as <c>90s</c> or <c>10m</c>.</summary>
 internal static class DurationText
@@ -43,7 +43,7 @@ internal static class DurationText
     {
         var milliseconds = (long)time.TotalMilliseconds;
         var (unit, length) = Units.Last(unit => milliseconds % unit.Milliseconds == 0);
-        return milliseconds == 0 ? "0s" : $"{Words.Number(milliseconds / (long)length)}{unit}";
+        return milliseconds == 0 ? "0s" : string.Create(CultureInfo.InvariantCulture, $"{milliseconds / (long)length}{unit}");
     }
 
     public static string Format(long milliseconds) => Format(TimeSpan.FromMilliseconds(milliseconds));
