@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Failover.AspNetCore.Access;
 using Failover.Shared;
 
 namespace Failover.AspNetCore.Overviews;
@@ -22,6 +23,9 @@ internal sealed record Overview
     public required double LeaseMs { get; init; }
 
     public required long AuditCount { get; init; }
+
+    [Description("Whether the cluster has dropped its oldest audit records.")]
+    public required bool IsAuditTruncated { get; init; }
 
     [Description("Null while the responding member has no valid lease.")]
     public required VoterHealth? Voters { get; init; }
@@ -85,6 +89,7 @@ internal sealed record Overview
             Outage = status.Outage,
             LeaseMs = status.LeaseMs,
             AuditCount = status.AuditCount,
+            IsAuditTruncated = status.AuditCount > ClusterView.MaxRecords,
             Voters = status.Voters,
             VoterWarning = status.Voters is { } voters ? VoterText.Warning(voters) : null,
             CertificateWarning = CertificateText.Warning(status, now),

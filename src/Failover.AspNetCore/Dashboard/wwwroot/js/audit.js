@@ -15,6 +15,7 @@ export class Audit {
   #count = null;
   #reads = 0;
   #isFollowing = false;
+  #isTruncated = false;
   election = '';
 
   constructor(elements) {
@@ -22,7 +23,8 @@ export class Audit {
   }
 
   /** Reads the newest page again if the number of records has changed. A cluster that was reinitialized has fewer. */
-  async follow(count) {
+  async follow(count, isTruncated) {
+    this.#isTruncated = isTruncated;
     if (count < this.#count) {
       this.#cursors = [];
     }
@@ -75,12 +77,14 @@ export class Audit {
   #draw() {
     const { list, place, newer, older } = this.#elements;
     const page = this.#lines.slice(0, PAGE);
+    const isLast = this.#lines.length <= PAGE;
     update(list, page.length === 0 ? h('p', { class: 'empty' }, 'There are no records.') : h('table', { class: 'grid audit' },
       h('thead', null, h('tr', null, ['No.', 'Time', 'Event', 'Subject', 'Details'].map(title => h('th', { scope: 'col' }, title)))),
-      h('tbody', null, page.map(row))));
+      h('tbody', null, page.map(row))),
+    isLast && this.#isTruncated ? h('p', { class: 'truncated' }, 'Older records are not retained.') : null);
     place.textContent = page.length === 0 ? '' : `Records ${page.at(-1).record.number} to ${page[0].record.number}`;
     newer.disabled = this.#cursors.length === 0;
-    older.disabled = this.#lines.length <= PAGE;
+    older.disabled = isLast;
   }
 }
 

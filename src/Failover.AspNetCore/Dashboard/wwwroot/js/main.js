@@ -83,7 +83,7 @@ function take(next) {
   }
   tellDialog(status);
   draw();
-  audit.follow(status.auditCount);
+  audit.follow(status.auditCount, status.isAuditTruncated);
   learn(status).then(isNews => isNews && draw());
 }
 
