@@ -147,9 +147,14 @@ function fillChoice(select, all, names, chosen) {
 }
 
 function changeView(values) {
+  const isNewFilter = ['name', 'state', 'member'].some(key => key in values && values[key] !== view[key]);
   Object.assign(view, values);
   writeView(view);
   showView();
+  if (isNewFilter && selection.size > 0) {
+    selection.clear();
+    draw();
+  }
   live.refresh();
 }
 
