@@ -38,6 +38,7 @@ internal sealed class BulkHandler(ManagementApi api)
 
         await api.Limits.CountElectionsAsync(AccessLevel.Operate, caller, plan.Commands.Count, context.RequestAborted);
         await RejectInvalidFieldsAsync(plan.Commands, context.RequestAborted);
+        var review = new PolicyReview(context, api.Operations, plan.Commands);
         var executed = command.IsDrill
             ? await api.Operations.DrillAllAsync([.. plan.Commands.Cast<OperatorCommand.HandOverLeadership>()], context.RequestAborted)
             : await api.Operations.ExecuteAllAsync(plan.Commands, context.RequestAborted);
@@ -59,8 +60,8 @@ internal sealed class BulkHandler(ManagementApi api)
             done,
             results.Length - done,
             plan.Denied.Count);
-        await ResponseWriter.JsonAsync(
-            context, new BulkResult { Results = results, Skipped = plan.Skipped, Denied = plan.Denied }, FailoverJson.Default.BulkResult);
+        var response = new BulkResult { Results = results, Skipped = plan.Skipped, Denied = plan.Denied };
+        await review.WriteAsync(context, response, FailoverJson.Default.BulkResult, results);
     }
 
     /// <summary>The coordinator's message for a missing election lists others, which may be hidden from the caller.</summary>

@@ -40,6 +40,7 @@ internal sealed class CommandHandler(ManagementApi api)
         }
 
         request = await _guard.CheckAsync(request, caller);
+        var review = new PolicyReview(context, api.Operations, [request]);
         var drained = request is OperatorCommand.DrainMember drain && command.Approves?.Invoke(body) == true
             ? await api.Operations.DrainAsync(drain, approve: true, context.RequestAborted)
             : null;
@@ -81,7 +82,7 @@ internal sealed class CommandHandler(ManagementApi api)
         }
         else if (drained is null)
         {
-            await ResponseWriter.JsonAsync(context, result, FailoverJson.Default.OperatorResult);
+            await review.WriteAsync(context, result, FailoverJson.Default.OperatorResult, [result]);
         }
         else
         {
@@ -92,5 +93,5 @@ internal sealed class CommandHandler(ManagementApi api)
     public static OperatorResult WithRequestedWording(HttpContext context, OperatorResult result) =>
         IsForDisplay(context) ? result with { Message = DisplayText.WithKeys(result.Message) } : result;
 
-    private static bool IsForDisplay(HttpContext context) => context.Request.Headers[WordingHeader] == "display";
+    public static bool IsForDisplay(HttpContext context) => context.Request.Headers[WordingHeader] == "display";
 }

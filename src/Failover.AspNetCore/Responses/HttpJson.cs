@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Failover.AspNetCore.Contracts;
@@ -39,6 +40,7 @@ namespace Failover.AspNetCore.Responses;
 [JsonSerializable(typeof(CurrentLeader))]
 [JsonSerializable(typeof(Problem))]
 [JsonSerializable(typeof(Permissions))]
+[JsonSerializable(typeof(JsonObject))]
 internal sealed partial class HttpJson : JsonSerializerContext
 {
     /// <summary>The maximum JSON nesting depth.</summary>

@@ -8,7 +8,7 @@ import { candidateChoice, choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
 import { describePause, isPausedAgain, withPauses } from './pauses.js';
 import { mayOperate } from './permissions.js';
-import { policyFields, policyFrom } from './policy.js';
+import { policyFields, policyFrom, policyReview } from './policy.js';
 import { toast } from './toasts.js';
 import { count, figure, oneLine, outcomeOf, sentence } from './words.js';
 
@@ -105,7 +105,7 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
   }
   const items = rows.map(row => ({ row, result: h('td', { class: 'result' }), isDone: false }));
   const preview = commands[verb].isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
-  const form = h('form', { autocomplete: 'off' }, fields(rows, members), h('p', { class: 'answer', role: 'status', 'aria-live': 'polite' }),
+  const form = h('form', { autocomplete: 'off' }, fields(rows, members), h('div', { class: 'answer', role: 'status', 'aria-live': 'polite' }),
     formButtons(`${commands[verb].go} (${figure(rows.length)})`, commands[verb].kind ?? 'primary'));
   form.addEventListener('submit', event => {
     event.preventDefault();
@@ -194,9 +194,11 @@ async function submit(verb, items, form, button, onSent) {
 
   let headline;
   let problem;
+  let review = {};
   let note = pending.length < open.length ? `${body.target} already leads ${figure(open.length - pending.length)} more.` : '';
   try {
     const response = pending.length > 0 ? await (verb === 'resume' ? resumeListed : send)(verb, pending, body) : { results: [] };
+    review = response;
     const outcome = body.dryRun ? `would be ${done}` : done;
     const accepted = showResults(pending, response.results, outcome);
     headline = `${figure(accepted.length)} of ${count(pending.length, noun)} ${outcome}`;
@@ -214,14 +216,14 @@ async function submit(verb, items, form, button, onSent) {
 
   controls.forEach(other => { other.disabled = false; });
   answer.className = problem ? 'answer bad' : 'answer';
-  update(answer, `${body.dryRun ? 'Nothing was changed. ' : ''}${headline}. `, bdi(`${problem} ${note}`.trim()));
+  update(answer, `${body.dryRun ? 'Nothing was changed. ' : ''}${headline}. `, bdi(`${problem} ${note}`.trim()), policyReview(review));
   if (!body.dryRun && !problem && isShown()) {
     dialog.close();
   }
   if (isShown()) {
     button?.focus();
   } else if (!body.dryRun) {
-    toast(problem ? 'bad' : 'good', headline, `${problem} ${note}`.trim());
+    toast(problem ? 'bad' : 'good', headline, `${problem} ${note}`.trim(), { more: policyReview(review), expires: !problem && !review.warnings?.length });
   }
 }
 

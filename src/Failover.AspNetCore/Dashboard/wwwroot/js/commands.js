@@ -7,7 +7,7 @@ import { isOut } from './candidates.js';
 import { bdi, h } from './dom.js';
 import { candidateChoice, choice, field, reason, tick } from './fields.js';
 import { displayName } from './keys.js';
-import { needsApproval, rowsOf } from './outlook.js';
+import { needsApproval, releasedByUndrain, rowsOf, undrainOutlook } from './outlook.js';
 import { describePause, isPausedAgain } from './pauses.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom } from './policy.js';
@@ -161,6 +161,8 @@ export const commands = {
     isAboutMember: true,
     title: member => ['Undrain ', bdi(member.name)],
     text: () => 'The member becomes eligible to lead again.',
+    releases: member => releasedByUndrain(member.name),
+    outlook: undrainOutlook,
     fields: () => [reason(false)],
     body: () => ({}),
     go: 'Undrain',

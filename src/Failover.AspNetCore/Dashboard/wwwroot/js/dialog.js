@@ -5,7 +5,8 @@ import { act, read } from './api.js';
 import { candidateTable, markFormerCandidates } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
 import { displayName } from './keys.js';
-import { leftByDrain, leftVacant, outlook, stillLeads, successorNote } from './outlook.js';
+import { leftByDrain, leftByUndrain, leftVacant, outlook, stillLeads, successorNote } from './outlook.js';
+import { policyReview } from './policy.js';
 import { toast } from './toasts.js';
 import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
 
@@ -27,7 +28,7 @@ export async function ask(verb, subject, status) {
     send({ verb, subject, rows }, form, answer, event.submitter);
   });
   onDryRunOutdated(form, () => update(answer));
-  show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released, verb === 'drain'), preview ?? [], form]);
+  show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), (command.outlook ?? outlook)(released, verb === 'drain'), preview ?? [], form]);
   open = command.isAboutMember || command.route ? null : { verb, subject, warning, form };
   markFormerCandidates(form, subject);
   form.querySelector('select, input')?.focus();
@@ -96,15 +97,18 @@ async function send({ verb, subject, rows }, form, answer, button) {
   try {
     // An approval applies only to the plan that the last dry run showed.
     const isReviewed = body.approve && !isTrial && form.reviewedPlan;
+    // A leader may have been drained since the dialog was opened, and afterwards its rows no longer show what the undrain releases.
+    const affected = verb === 'undrain' && !isTrial ? await commands.undrain.releases(subject).catch(() => rows) : rows;
     const result = await execute(verb, subject, isReviewed ? { ...body, expectedPlan: form.reviewedPlan } : body);
     if (isTrial) {
       form.reviewedPlan = (result.handovers ?? result).plan;
-      answer.textContent = `Nothing was changed. ${sentence(result.message)}`;
+      update(answer, `Nothing was changed. ${sentence(result.message)}`, policyReview(result));
     } else {
       if (isShown()) {
         dialog.close();
       }
-      await (verb === 'drain' ? tellDrain(subject.name, result, rows) : tell(verb, result, rows));
+      await (verb === 'drain' ? tellDrain(subject.name, result, rows)
+        : verb === 'undrain' ? tellUndrain(result, affected) : tell(verb, result, rows));
     }
   } catch (error) {
     // An approved drain can fail after it has moved leaderships, so "Nothing was done" would be wrong.
@@ -143,6 +147,15 @@ async function tellDrain(member, result, before) {
   showResult('drain', result, left, detail.filter(Boolean).join(' '));
 }
 
+async function tellUndrain(result, released) {
+  const left = released.length > 0 ? await leftByUndrain(released) : [];
+  if (left === null) {
+    toast('bad', `${doneOf('undrain', result)}, but the released elections could not be read`, 'Check that they have a leader.');
+    return;
+  }
+  showResult('undrain', result, left, [sentence(result.message), successorNote(left.filter(row => row.leader))].filter(Boolean).join(' '));
+}
+
 const isPending = result => (result.handovers ?? result).isAwaitingApproval;
 
 const doneOf = (verb, result) => `${commands[verb].go}: ${isPending(result) ? 'your approval is recorded' : 'done'}`;
@@ -161,7 +174,8 @@ function showResult(verb, result, left, detail) {
     : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`));
 
   // The toast would outlast the problem, which the page shows for as long as it lasts.
-  toast(problems ? 'bad' : 'good', `${doneOf(verb, result)}${problems ? `, but ${problems}` : ''}`, detail, { actions, expires: true });
+  toast(problems ? 'bad' : 'good', `${doneOf(verb, result)}${problems ? `, but ${problems}` : ''}`, detail,
+    { actions, more: policyReview(result), expires: !result.warnings?.length });
 }
 
 const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');

@@ -1,7 +1,7 @@
 // What comes of it when a leader is taken away: said before it is done, and looked up afterwards.
 
 import { h, bdi } from './dom.js';
-import { readSelection } from './api.js';
+import { readOverview, readSelection } from './api.js';
 import { displayName } from './keys.js';
 import { effectiveSettings } from './policy.js';
 import { count } from './words.js';
@@ -79,6 +79,31 @@ export async function leftVacant({ name, leader, term }) {
 export function leftByDrain(member, before, isPending) {
   const earlierVacancies = new Map(before.filter(row => !row.leader).map(row => [row.name, row.term]));
   return poll(async () => (await rowsOf(member)).filter(row => earlierVacancies.get(row.name) !== row.term), isPending ? 0 : TIMEOUT_MS);
+}
+
+const rowsOfAll = async members => (await Promise.all([...new Set(members)].map(member => rowsOf(member)))).flat();
+
+/** The rows of the elections that drained leaders release once a member is undrained, because it becomes their standby. */
+export async function releasedByUndrain(name) {
+  const { members } = await readOverview({ limit: 1 });
+  const isHealthy = members.some(member => member.name === name && !member.unfit);
+  const leaders = members.filter(member => isHealthy && member.drained && member.leaderships > 0).map(member => member.name);
+  return (await rowsOfAll(leaders)).filter(row => row.drainedStandbys?.includes(name));
+}
+
+/** One warning for each drained leader of the rows. */
+export const undrainOutlook = released => [...new Set(released.map(row => row.leader))].map(leader => {
+  const led = released.filter(row => row.leader === leader);
+  const elections = led.length === 1 ? displayName(led[0].name) : count(led.length, 'election');
+  return h('p', { class: 'caution' }, bdi([
+    `${leader} is drained, and will now release ${elections}.`, successorNote(led), `To keep ${leader} as the leader, undrain it first.`,
+  ].filter(Boolean).join(' ')));
+});
+
+/** Returns the released rows that have no successor yet, or null if they cannot be read. */
+export function leftByUndrain(released) {
+  const terms = new Map(released.map(row => [row.name, row.term]));
+  return poll(async () => (await rowsOfAll(released.map(row => row.leader))).filter(row => terms.get(row.name) === row.term));
 }
 
 /** Names the elections that a member still leads. */

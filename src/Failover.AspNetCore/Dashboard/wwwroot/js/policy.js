@@ -1,6 +1,6 @@
 // The fields of a promotion policy.
 
-import { h } from './dom.js';
+import { bdi, h } from './dom.js';
 import { choice, field, number, tick } from './fields.js';
 import { policyOf } from './words.js';
 
@@ -75,6 +75,12 @@ export function policyFields(policy, replaced = [policy]) {
       field('Label that must match the old leader’s', h('input', { type: 'text', name: 'withinLabel', value: policy.withinLabel ?? '', maxlength: 100, autocomplete: 'off' }), 'For example zone. Leave empty for no limit.'))),
   ];
 }
+
+/** The changed settings and the warnings in a command's result. Other commands, and members of an earlier release, report none. */
+export const policyReview = ({ changes = [], warnings = [] }) => [
+  changes.length > 0 ? h('ul', { class: 'changes' }, changes.map(change => h('li', null, bdi(change)))) : null,
+  warnings.map(warning => h('p', { class: 'caution' }, bdi(warning))),
+];
 
 /** The whole policy. The settings whose fields are hidden keep the values that they have in `current`. */
 export function policyFrom(form, current) {
