@@ -83,7 +83,7 @@ function take(next) {
   }
   tellDialog(status);
   draw();
-  audit.follow(status.auditCount);
+  audit.follow(status.auditCount, status.isAuditTruncated);
   learn(status).then(isNews => isNews && draw());
 }
 
@@ -147,9 +147,14 @@ function fillChoice(select, all, names, chosen) {
 }
 
 function changeView(values) {
+  const isNewFilter = ['name', 'state', 'member'].some(key => key in values && values[key] !== view[key]);
   Object.assign(view, values);
   writeView(view);
   showView();
+  if (isNewFilter && selection.size > 0) {
+    selection.clear();
+    draw();
+  }
   live.refresh();
 }
 
