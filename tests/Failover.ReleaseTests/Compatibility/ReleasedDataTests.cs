@@ -126,12 +126,14 @@ public sealed class ReleasedDataTests
         var stored = await ExtractAsync(cluster, "4529711f-recovered");
         var number = stored.Elections.Single(election => election.Name == "reports").Request!.Number;
 
-        await Task.WhenAll(cluster.StartAsync("n1"), cluster.StartAsync("n3"));
+        await cluster.StartAsync("n1");
+        await cluster.WaitForCandidatesAsync("reports");
+        Assert.Equal(number, cluster["n1"].Operations().FindElection("reports")?.Request?.Number);
 
-        var operations = cluster["n3"].Operations();
-        await cluster.WaitUntilAsync(() => operations.Status.HasSession, () => "n3 does not follow the recovered cluster");
-        Assert.Equal(["n1"], operations.Status.Members.Where(member => !member.IsJoined).Select(member => member.Name));
-        Assert.Equal(number, operations.FindElection("reports")?.Request?.Number);
+        // The removed voter was the last leader, so its return needs no approval and closes the request.
+        await cluster.StartAsync("n3");
+        Assert.Equal("n3", (await cluster.WaitForLeaderAsync("reports")).Name);
+        Assert.Equal(["n1"], cluster["n3"].Operations().Status.Members.Where(member => !member.IsJoined).Select(member => member.Name));
     }
 
     [Fact]
