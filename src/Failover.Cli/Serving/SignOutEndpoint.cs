@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Deletes the cookie that <see cref="SignInPage"/> has set, even if their token is no longer valid.</summary>
+/// <summary>Deletes the cookie that <see cref="SignInPage"/> has set, even if its token is no longer valid.</summary>
 internal static class SignOutEndpoint
 {
     public static void Map(IEndpointRouteBuilder endpoints) => endpoints.MapPost($"{DashboardPath.Prefix}/sign-out", SignOutAsync);
