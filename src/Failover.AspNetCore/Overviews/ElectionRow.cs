@@ -71,8 +71,8 @@ internal sealed record ElectionRow
         PolicyRevision = election.PolicyRevision,
         IsPolicySetByOperator = election.IsPolicySetByOperator,
         IsPaused = election.Pause is not null,
-        Standbys = StandbysOf(election),
-        DrainedStandbys = isOutage ? [] : DrainedStandbysOf(election, drained),
+        Standbys = election.Candidates.Count(candidate => candidate.Excluded is null && candidate.Member != election.Leader?.Member),
+        DrainedStandbys = isOutage ? [] : DrainedStandby.FindAll(election, drained),
         Request = election.Request is { } request && !isOutage ? RequestSummary.Of(election, request) : null,
         History = [.. election.History.TakeLast(MaxTerms).Select(term => term with { Labels = ReadOnlyDictionary<string, string>.Empty })],
     };
@@ -89,19 +89,4 @@ internal sealed record ElectionRow
         { HandOver: not null } => ElectionCondition.HandingOver,
         _ => ElectionCondition.Led,
     };
-
-    private static int StandbysOf(ElectionStatus election) =>
-        election.Candidates.Count(candidate => candidate.Excluded is null && candidate.Member != election.Leader?.Member);
-
-    private static string[] DrainedStandbysOf(ElectionStatus election, IReadOnlySet<string> drained)
-    {
-        if (election is not { Leader.Member: var leader, Pause: null } || !drained.Contains(leader) || StandbysOf(election) > 0)
-        {
-            return [];
-        }
-
-        var running = election.Candidates.Where(candidate => candidate.Session is not null).Select(candidate => candidate.Member);
-        var quarantined = election.Quarantined.Select(quarantine => quarantine.Member);
-        return [.. running.Except(quarantined).Where(member => member != leader && drained.Contains(member))];
-    }
 }

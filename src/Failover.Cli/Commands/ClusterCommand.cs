@@ -40,7 +40,7 @@ internal abstract class ClusterCommand : CliCommand
     /// <summary>Shows the effect of a plan, asks for confirmation, and sends it. A failure gets its next steps here.</summary>
     protected async Task ExecuteAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
-        ImpactReport.Predict(call.Printer, plan.Released, isDrain: this is DrainCommand, HandOverCommandOf(call));
+        Predict(call, plan);
         await Change.ConfirmAsync(call, plan.Prompt, isForSeveral: false, cancellationToken);
         var key = KeyOf(call);
         try
@@ -63,6 +63,10 @@ internal abstract class ClusterCommand : CliCommand
             throw error.WithNext([.. error.Next, .. await AdviseAsync(call, plan, error, cancellationToken)]);
         }
     }
+
+    /// <summary>Prints the effect on the elections that lose their leader.</summary>
+    protected virtual void Predict(Call call, Plan plan) =>
+        ImpactReport.Predict(call.Printer, plan.Released, isDrain: this is DrainCommand, HandOverCommandOf(call));
 
     /// <summary>Sends the request and prints the result.</summary>
     protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)

@@ -11,12 +11,29 @@ internal static class ImpactReport
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Describes whether the elections will get a successor, in one line for all with the same prospect.</summary>
+    /// <summary>Describes whether the elections will get a successor, and how to avoid the vacancies that would await approval.</summary>
     /// <param name="printer">The output.</param>
     /// <param name="released">The elections that lose their leader.</param>
     /// <param name="isDrain">Whether the command is a drain, for which a policy may need no approval.</param>
     /// <param name="handOver">The command line that avoids the vacancies that await approval.</param>
     public static void Predict(Printer printer, IReadOnlyList<ElectionStatus> released, bool isDrain, string? handOver)
+    {
+        PrintProspects(printer, released, isDrain);
+
+        // A handover by one operator is rejected if the policy requires several approvals.
+        var awaiting = released.Where(election => ProspectOf(election, isDrain).Fix == "hand-over").ToArray();
+        if (awaiting is [{ Policy.Approvals: 1 } only])
+        {
+            printer.Note("  To hand over first: ", Piece.Command($"failover hand-over {printer.ArgumentsOf(only.Name)}"));
+        }
+        else if (handOver is not null && awaiting.Any(election => isDrain || election.Policy.Approvals == 1))
+        {
+            printer.Note("  To hand over first: ", Piece.Command(handOver));
+        }
+    }
+
+    /// <summary>Describes whether the elections will get a successor, in one line for all with the same prospect.</summary>
+    public static void PrintProspects(Printer printer, IReadOnlyList<ElectionStatus> released, bool isDrain)
     {
         var groups = released.GroupBy(election => (Leader: election.Leader!.Member, Prospect: ProspectOf(election, isDrain))).ToArray();
         foreach (var group in groups.Take(MaxElections))
@@ -39,17 +56,6 @@ internal static class ImpactReport
         if (groups.Length > MaxElections)
         {
             printer.Note($"… and {Words.Number(groups.Skip(MaxElections).Sum(group => group.Count()))} more.");
-        }
-
-        // A handover by one operator is rejected if the policy requires several approvals.
-        var awaiting = groups.Where(group => group.Key.Prospect.Fix == "hand-over").SelectMany(group => group).ToArray();
-        if (awaiting is [{ Policy.Approvals: 1 } only])
-        {
-            printer.Note("  To hand over first: ", Piece.Command($"failover hand-over {printer.ArgumentsOf(only.Name)}"));
-        }
-        else if (handOver is not null && awaiting.Any(election => isDrain || election.Policy.Approvals == 1))
-        {
-            printer.Note("  To hand over first: ", Piece.Command(handOver));
         }
     }
 

@@ -139,13 +139,63 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public async Task An_operator_without_view_access_can_drain()
+    public async Task Undraining_the_standby_of_a_drained_leader_reports_the_vacancy()
+    {
+        var cluster = CreateDrainedPair();
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("POST members/n2/undrain", context =>
+        {
+            cluster.Election = FakeCluster.Vacant();
+            return Reply.Done()(context);
+        });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("undrain", "n2"));
+
+        Assert.Equal(
+            "n1 is drained, and releases its elections once n2 can take over.\n" +
+            "n1 leads dispatcher. It will have no leader until you approve a successor.\n",
+            tool.Error.Text);
+        Assert.Contains("dispatcher has no leader: request 7 awaits approval.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.EndsWith("failover approve dispatcher\n", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n2", true)]
+    [InlineData("n1", false)]
+    public async Task The_dry_run_of_an_undrain_warns_only_if_a_leader_would_stop(string undrained, bool isWarned)
+    {
+        await using var member = await FakeMember.StartAsync(CreateDrainedPair());
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("undrain", undrained, "--dry-run"));
+
+        Assert.Equal(isWarned, tool.Error.Text.Contains("To keep the leader, first run: failover undrain n1", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("drain n1 --reason kernel --yes")]
+    [InlineData("undrain n1")]
+    public async Task An_operator_without_view_access_can_drain_and_undrain(string line)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("GET status", Reply.Text("", "text/plain", 403));
 
-        Assert.Equal(0, await new Tool(member).RunAsync("drain", "n1", "--reason", "kernel", "--yes"));
+        Assert.Equal(0, await new Tool(member).RunAsync(line.Split(' ')));
 
         Assert.Single(member.Acts);
+    }
+
+    /// <summary>n1 keeps its leadership although it is drained, because its only standby n2 is also drained.</summary>
+    private static FakeCluster CreateDrainedPair()
+    {
+        var cluster = new FakeCluster();
+        var note = new OperatorNote("bob", "kernel", "k");
+        cluster.Members = [.. cluster.Members.Take(2).Select(one => one with { Drained = note, Session = new SessionId(one.Name, 3) })];
+        cluster.Election = cluster.Election with
+        {
+            Candidates = [FakeCluster.Candidate("n1", null, "it is drained by bob"), FakeCluster.Candidate("n2", null, "it is drained by bob")],
+        };
+        return cluster;
     }
 }
