@@ -30,6 +30,9 @@ public sealed class PolicyChangeTests(Chromium chromium)
             ["Request timeout: from never to 150s", "On timeout: from escalate to promote"],
             ["This change allows promotions without approval in reports: a request that times out promotes its candidate."]);
         await Expect(page.Audit("policy-set")).ToContainTextAsync("after 150 s a request will promote its candidate: the night shift");
+
+        // The warning does not expire, so it must be possible to dismiss it in a window that is lower than the toast.
+        await cluster.View.ShowOnAsync(360, 160, ColorScheme.Light);
         await page.Toasts.GetByLabel("Dismiss").ClickAsync();
         await cluster.View.CheckOnPhoneAsync("policy-audit", fullPage: true);
     }

@@ -16,6 +16,7 @@ export function toast(kind, headline, detail, { actions = [], more = [], expires
   while (host.children.length > MOST) {
     host.firstElementChild.remove();
   }
+  box.scrollIntoView({ block: 'nearest' });
   if (expires) {
     setTimeout(() => box.remove(), SHOWN_MS);
   }
