@@ -16,7 +16,7 @@ internal static partial class KeyText
     [return: NotNullIfNotNull(nameof(value))]
     public static string? Hide(string? value) => IsIn(value) ? "…" : value;
 
-    /// <summary>Matches a PEM header, its three possible alignments in base64, and the base64 form of a long ASN.1 sequence.</summary>
-    [GeneratedRegex(@"-----BEGIN|LS0tLS1CRUdJT|0tLS0tQkVHSU|tLS0tLUJFR0lO|\bM[C-I][A-Za-z0-9+/]{60}")]
+    /// <summary>Matches a PEM header, its three possible alignments in base64, and the base64 form of a key's ASN.1 sequence.</summary>
+    [GeneratedRegex(@"-----BEGIN|LS0tLS1CRUdJT|0tLS0tQkVHSU|tLS0tLUJFR0lO|\bM(I[AG-I].{3}|[C-H].CAQ)[A-Za-z0-9+/]{56}")]
     private static partial Regex Marker();
 }

@@ -94,6 +94,20 @@ public sealed class SecretTextTests : ProcessTests
         Assert.Contains($"Key = '{path}': Could not find", await FailAsync($"--Failover:Tls:Key={path}"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("MC4CAQAwBQYDK2VwBCIEI", true)]
+    [InlineData("MIACAQMwgAYJKoZIhvcNA", true)]
+    [InlineData("EU/MEDIA/customers/", false)]
+    public async Task A_long_group_key_is_not_taken_for_a_private_key(string beginning, bool isPrivateKey)
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member);
+
+        await tool.RunAsync("explain", "tenant", "--key", beginning.PadRight(80, 'a'));
+
+        Assert.Equal(isPrivateKey, tool.Error.Text.Contains(AsksForPath, StringComparison.Ordinal));
+    }
+
     /// <summary>In a process, whose output includes the log.</summary>
     [Theory]
     [InlineData("serve --Failover:Tls:Key=TEXT", AsksForPath)]
