@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Failover.Hosting;
 
 /// <summary>A platform's default stop timeout, after which it kills the process, and the setting that changes it.</summary>
@@ -31,6 +33,7 @@ internal sealed record PlatformStopTimeout(string Platform, TimeSpan Default, st
             return Docker;
         }
 
-        return environment("NOTIFY_SOCKET") is not null ? Systemd : null;
+        // AddSystemd removes NOTIFY_SOCKET before this runs. Child processes inherit SYSTEMD_EXEC_PID, so its value must match.
+        return environment("SYSTEMD_EXEC_PID") == Environment.ProcessId.ToString(CultureInfo.InvariantCulture) ? Systemd : null;
     }
 }
