@@ -52,9 +52,6 @@ install_tools() {
   for package in "${packages[@]}"; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
   done
-  # For ESLint. Detected by command, because other distributions of Node.js include npm and conflict with Debian's package.
-  command -v node >/dev/null || missing+=(nodejs)
-  command -v npm >/dev/null || missing+=(npm)
   [ "${#missing[@]}" -eq 0 ] && return
   install_packages "${missing[@]}"
 }
@@ -106,7 +103,8 @@ test_projects() { grep -l '"xunit.v3"' tests/*/*.csproj | cut -d / -f 2; }
 # The filter separates folders with backslashes, as the solution does.
 readme_test_projects() { sed -n 's|.*\\\(.*\)\.csproj.*|\1|p' tests/Quick.slnf; }
 
-# wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project.
+# wine_run MINUTES start|test PROJECT [ARGUMENT...] runs the Windows build of a project, and adds the results to the totals.
+# A program counts as one test.
 wine_run() {
   if [ "$(id -u)" -ne 0 ] && ! hash wine x86_64-w64-mingw32-gcc 2>/dev/null; then
     echo "skipped: requires the packages wine, wine64 and gcc-mingw-w64-x86-64-win32"
@@ -114,18 +112,9 @@ wine_run() {
     return 0
   fi
 
-  record_direct_run "$1" .ci/wine/run "${@:2}"
-}
-
-# test_on_newest_dotnet MINUTES PROJECT
-test_on_newest_dotnet() { record_direct_run "$1" .ci/newest-dotnet test "$2"; }
-
-# record_direct_run MINUTES SCRIPT start|test PROJECT [ARGUMENT...] runs a project without "dotnet test", and adds the results to the
-# totals. A program counts as one test.
-record_direct_run() {
-  local minutes=$1 script=$2 result=0 total errors failed skipped
-  shift 2
-  timeout --signal KILL "${minutes}m" "$script" "$@" </dev/null 2>&1 | without_colors | tee "$scratch/direct" || result=1
+  local minutes=$1 result=0 total errors failed skipped
+  shift
+  timeout --signal KILL "${minutes}m" .ci/wine/run "$@" </dev/null 2>&1 | without_colors | tee "$scratch/direct" || result=1
   read -r total errors failed skipped < <(
     sed -n 's/.*Total: \([0-9]*\), Errors: \([0-9]*\), Failed: \([0-9]*\), Skipped: \([0-9]*\).*/\1 \2 \3 \4/p' "$scratch/direct")
   if [ "$1" = test ] && [ "${total:-0}" -eq 0 ]; then

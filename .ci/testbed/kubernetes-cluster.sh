@@ -55,7 +55,7 @@ create_images() {
   tar --create --dereference --directory "$TOOLS/bin" --file "$STATE/pause.tar" pause
   archive pause:local '{"Entrypoint": ["/pause"], "User": "65535:65535"}' "$STATE/pause.tar" >"$STATE/images/pause.tar"
   create_base_layer
-  archive mcr.microsoft.com/dotnet/aspnet:10.0 "{\"Env\": $(base_environment)}" "$STATE/base.tar" >"$STATE/images/aspnet.tar"
+  archive mcr.microsoft.com/dotnet/aspnet:11.0 "{\"Env\": $(base_environment)}" "$STATE/base.tar" >"$STATE/images/aspnet.tar"
   create_image shop:v1 Dockerfile /app=web /cli=cli
   create_image shop:released Dockerfile /app=released-web
   create_image failover:v1 failover.Dockerfile /app=cli

@@ -22,7 +22,7 @@ jobs:
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # Clearing the exemptions of Directory.Build.props makes errors of NU1900 (the advisories could not be downloaded)
       # and NU1901 to NU1904 (a vulnerability of any severity).
       - run: dotnet restore Failover.sln --force -p:NuGetAudit=true -p:NuGetAuditMode=all -p:WarningsNotAsErrors=

@@ -1,4 +1,4 @@
-# Runs the linters, the format check, and all tests of the level "ci". Also runs the README's commands with the newest SDK.
+# Runs the linters, the format check, and all tests of the level "ci". Also runs the README's commands.
 name: CI
 
 on:
@@ -26,7 +26,7 @@ jobs:
       - name: Install the prerequisites of the checkout and the SDK
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git libicu72 procps zlib1g-dev
+          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 libicu72 procps zlib1g-dev
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -34,29 +34,18 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: .ci/run
 
-  # A job's container must be known before its steps run.
-  newest-version:
-    runs-on: ubuntu-latest
-    timeout-minutes: 5
-    outputs:
-      version: ${{ steps.read.outputs.version }}
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - id: read
-        run: echo "version=$(.ci/newest-dotnet version)" >>"$GITHUB_OUTPUT"
-
-  # What a new user does: the README's commands, on a machine that has only the newest SDK.
+  # What a new user does: the README's commands, on a machine that has only the SDK.
   readme:
-    needs: newest-version
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container:
-      image: mcr.microsoft.com/dotnet/sdk:${{ needs.newest-version.outputs.version }}
+      image: mcr.microsoft.com/dotnet/sdk:11.0
       options: --init
     steps:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"

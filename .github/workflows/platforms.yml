@@ -35,7 +35,7 @@ jobs:
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - name: Build
         id: build
         run: dotnet build -c Release

@@ -30,7 +30,7 @@ jobs:
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
-          dotnet-version: 10.0.x # With global.json, this action would install the unpatched 10.0.100.
+          dotnet-version: 11.0.x # With global.json, this action would install the unpatched 11.0.100.
       - name: Check that the tag matches the version
         if: github.ref_type == 'tag'
         run: |
@@ -72,7 +72,7 @@ jobs:
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native
       - run: native/failover --version
       - name: Check that glibc 2.34 suffices

@@ -1,6 +1,6 @@
 # Builds samples/Web. Replace it with your own project.
 # From the repository root: docker build -f deploy/docker/Dockerfile -t shop:v1 .
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /source
 COPY . .
 RUN dotnet publish samples/Web -c Release -o /app
@@ -8,7 +8,7 @@ RUN dotnet publish samples/Web -c Release -o /app
 #   RUN dotnet tool install Failover.Cli --tool-path /cli
 RUN dotnet publish src/Failover.Cli -c Release -o /cli
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 WORKDIR /app
 COPY --from=build /app .
 COPY --from=build /cli /cli

@@ -1,17 +1,17 @@
 # A standalone voter, which runs no application and never leads.
 # From the repository root: docker build -f deploy/docker/failover.Dockerfile -t failover:v1 .
 # Add "--target native" for a smaller image with the Native AOT executable and no .NET runtime.
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /source
 COPY . .
 RUN dotnet publish src/Failover.Cli -c Release -o /app
 
-FROM mcr.microsoft.com/dotnet/sdk:10.0-aot AS build-native
+FROM mcr.microsoft.com/dotnet/sdk:11.0-aot AS build-native
 WORKDIR /source
 COPY . .
 RUN dotnet publish src/Failover.Cli -c Release --use-current-runtime -p:NativeTool=true -o /app
 
-FROM mcr.microsoft.com/dotnet/runtime-deps:10.0 AS native
+FROM mcr.microsoft.com/dotnet/runtime-deps:11.0 AS native
 WORKDIR /app
 COPY --from=build-native /app/failover /app/THIRD-PARTY-NOTICES.txt ./
 ENV PATH=/app:$PATH
@@ -26,7 +26,7 @@ EXPOSE 8080 7101
 ENTRYPOINT ["failover", "serve"]
 
 # The last stage is the default target.
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 WORKDIR /app
 COPY --from=build /app .
 ENV PATH=/app:$PATH

@@ -3,7 +3,7 @@
 # See docs/deploy/kubernetes.md#check-the-cluster-port.
 # Requires the permissions to list, watch, get, create and delete pods, and to use pods/exec.
 set -eu
-image=mcr.microsoft.com/dotnet/aspnet:10.0 # Any image with bash, sleep and timeout.
+image=mcr.microsoft.com/dotnet/aspnet:11.0 # Any image with bash, sleep and timeout.
 
 for_members() { kubectl "$@" pod --selector 'app in (shop, shop-worker)' --field-selector status.phase=Running; }
 

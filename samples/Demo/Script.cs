@@ -84,11 +84,11 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     /// </summary>
     private async Task WaitForWarmUpAsync(IReadOnlyList<string> members, double maxCores, TimeSpan timeout)
     {
-        var limit = Task.Delay(timeout, TimeProvider.System);
-        while (!limit.IsCompleted)
+        var started = TimeProvider.System.GetTimestamp();
+        while (TimeProvider.System.GetElapsedTime(started) < timeout)
         {
             var before = ProcessorTime();
-            await Task.WhenAny(limit, Task.Delay(SampleInterval, TimeProvider.System));
+            await Task.Delay(SampleInterval, TimeProvider.System);
             if (ProcessorTime() - before < SampleInterval * maxCores)
             {
                 return;

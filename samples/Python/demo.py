@@ -196,7 +196,7 @@ def main() -> None:
     arguments = parser.parse_args()
     is_native = arguments.cli is not None and arguments.cli.suffix != ".dll"
     if not is_native and shutil.which("dotnet") is None:
-        sys.exit("dotnet was not found. Install the SDK of .NET 10 or later, and add it to PATH.")
+        sys.exit("dotnet was not found. Install the SDK of .NET 11 or later, and add it to PATH.")
     for number in STOP_SIGNALS:
         signal.signal(number, exit_on_signal)
     with ExitStack() as cleanup:

@@ -8,7 +8,7 @@ public static class MemberConnection
 {
     /// <summary>Creates a handler that reports every connection failure as an <see cref="HttpRequestException"/>.</summary>
     /// <remarks>
-    /// In .NET 10, HttpClient reads the remote address of a new connection and leaks a <see cref="SocketException"/> if the peer has
+    /// In .NET 11, HttpClient reads the remote address of a new connection and leaks a <see cref="SocketException"/> if the peer has
     /// already reset it. This handler reads the address first, so that it is cached.
     /// </remarks>
     /// <param name="connect">A custom way to connect, or null for a plain TCP connection.</param>

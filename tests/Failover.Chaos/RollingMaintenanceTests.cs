@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Failover.Chaos.Hook;
 using Failover.Chaos.Operators;
 using Failover.Chaos.Plans;

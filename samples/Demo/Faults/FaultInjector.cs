@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Failover.Testing;
 using TaskDispatch.Cluster;
 using TaskDispatch.Endpoints;

@@ -56,7 +56,7 @@ internal sealed class LeaderRoutingHandler(
                 or HttpRequestError.SecureConnectionError,
         } => true,
 
-        // A connection that was reset before its first use, which .NET 10 fails to wrap.
+        // A connection that was reset before its first use, which .NET 11 fails to wrap.
         SocketException { SocketErrorCode: SocketError.NotConnected } => true,
 
         // The request itself is invalid, for example because of a header.

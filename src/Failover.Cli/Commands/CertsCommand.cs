@@ -111,7 +111,8 @@ internal sealed class CertsCommand : CliCommand
                 authority.Issue(member, folder, cluster, call.Get(_days));
             }
 
-            await call.Host.Out.WriteAsync(Explain(members, folder, cluster, isNew, DescribeExpiry(authority, call.Get(_days))));
+            var explanation = Explain(members, folder, cluster, isNew, DescribeExpiry(authority, call.Get(_days)));
+            await call.Host.Out.WriteAsync(explanation, CancellationToken.None);
             if (!members.Any(member => member.FileName == CertificateSubject.Joined.FileName))
             {
                 WarnIfJoinedExpires(call, Path.Combine(folder, "joined.crt"));

@@ -29,5 +29,5 @@ internal sealed class CompletionCommand : CliCommand
     public override bool IsClient => false;
 
     public override Task RunAsync(Call call, CancellationToken cancellationToken) =>
-        call.Host.Out.WriteAsync(CompletionScripts.Of(call.Get(_shell)));
+        call.Host.Out.WriteAsync(CompletionScripts.Of(call.Get(_shell)), cancellationToken);
 }

@@ -50,7 +50,7 @@ internal static class HandlerFactory
         {
             EnableKeepAlive(socket);
 
-            // .NET 10's HttpClient reads this next, and does not wrap the exception if the connection was already reset.
+            // .NET 11's HttpClient reads this next, and does not wrap the exception if the connection was already reset.
             _ = socket.RemoteEndPoint;
             return new NetworkStream(socket, ownsSocket: true);
         }

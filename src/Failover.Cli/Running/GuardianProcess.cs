@@ -192,7 +192,7 @@ internal sealed class GuardianProcess : IDisposable
         _group!.Kill();
 
         // A hidden program is found only by its id, which may not have been read yet.
-        await Task.WhenAny(_drained.Task, Task.Delay(DrainTimeout, Clock));
+        await _drained.Task.WaitAsync(DrainTimeout, Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _group.Kill();
         _group.Track(0);
         return new ProgramExit(ExitCode.Failed, $"was killed, because its guardian process {reason}");

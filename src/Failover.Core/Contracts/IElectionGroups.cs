@@ -10,7 +10,7 @@ namespace Failover;
 /// A new process must join again.
 /// <para>
 /// If you stop the host with <c>IHost.StopAsync</c> instead of a signal, a <c>BackgroundService</c> should catch the
-/// <see cref="OperationCanceledException"/> of a join. The host otherwise reports a failure, which <c>StopAsync</c> throws on .NET 11.
+/// <see cref="OperationCanceledException"/> of a join. The host otherwise reports a failure, which <c>StopAsync</c> throws.
 /// </para>
 /// </remarks>
 public interface IElectionGroups

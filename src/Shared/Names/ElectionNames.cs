@@ -207,7 +207,7 @@ internal static partial class ElectionNames
             }
             else
             {
-                text.Append(rune.ToString());
+                text.Append(rune);
             }
         }
 

@@ -30,7 +30,7 @@ internal static class SafeText
 
             if (IsVisible(rune))
             {
-                safe.Append(rune.ToString());
+                safe.Append(rune);
             }
             else
             {

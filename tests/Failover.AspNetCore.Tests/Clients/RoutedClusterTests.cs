@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.Http.Json;
 using static Failover.AspNetCore.Tests.Clients.RoutedCluster;
 
 namespace Failover.AspNetCore.Tests.Clients;

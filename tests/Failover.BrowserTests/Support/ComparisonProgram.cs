@@ -107,7 +107,8 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
 
         // On SIGTERM the program deletes its files. Its child processes always exit with it.
         _process.Send(ProcessSignal.Terminate);
-        await Task.WhenAny(_process.Exited, Task.Delay(HangTimeout, TimeProvider.System));
+        Task exited = _process.Exited.WaitAsync(HangTimeout, TimeProvider.System);
+        await exited.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _process.DisposeAsync();
         _process = null;
     }

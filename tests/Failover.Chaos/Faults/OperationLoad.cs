@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
 using Failover.Chaos.Checks;
 using Failover.Chaos.Rounds;
 using TaskDispatch.Endpoints;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.Http.Json;
 using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Operators;

@@ -14,7 +14,7 @@ public sealed class ReadyToRunBuildTests : IDisposable
         var project = Path.Combine(Repository.Root, "tests", "Programs", "TaskDispatch.Ahead");
         var outdated = Path.Combine(_output.CreateSubdirectory("ahead").FullName, "TaskDispatch.dll");
         await File.WriteAllTextAsync(outdated, "", TestContext.Current.CancellationToken);
-        string[] properties = ["-p:BundledNETCoreAppPackageVersion=10.0.9999", $"-p:OutDir={_output.FullName}/"];
+        string[] properties = ["-p:BundledNETCoreAppPackageVersion=11.0.9999", $"-p:OutDir={_output.FullName}/"];
 
         var (code, text) = await Shell.TryAsync(["dotnet", "msbuild", project, "-t:FindMembersAssemblies", "-nr:false", .. properties]);
 

@@ -104,7 +104,7 @@ public sealed class AuditTests : IDisposable
         Assert.Equal(0, await tool.RunAsync("audit", "export", "--after", "3"));
 
         var lines = tool.Out.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.Equal([4, 5], lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("number").GetInt64()));
+        Assert.Equal([4, 5], lines.Select(line => JsonElement.Parse(line).GetProperty("number").GetInt64()));
     }
 
     [Fact]

@@ -74,7 +74,7 @@ public sealed class WatchTests
         await stop.CancelAsync();
         Assert.Equal(130, await run);
         var lines = tool.Out.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.Equal([4, 5], lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("audit").GetProperty("number").GetInt64()));
+        Assert.Equal([4, 5], lines.Select(line => JsonElement.Parse(line).GetProperty("audit").GetProperty("number").GetInt64()));
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class WatchTests
         await stop.CancelAsync();
         Assert.Equal(130, await run);
         var lines = tool.Out.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.Equal([2, 3, 4, 5], lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("number").GetInt64()));
+        Assert.Equal([2, 3, 4, 5], lines.Select(line => JsonElement.Parse(line).GetProperty("number").GetInt64()));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Http.Json;
 using Failover.Testing;
 
 namespace Failover.ReleaseTests.Packages;

@@ -32,7 +32,7 @@ public sealed partial class PackageTests(PackedFeed packages)
     /// <summary>The tools folder is the output of <c>dotnet publish</c>, from which the native archives also take the file.</summary>
     [Theory]
     [InlineData("THIRD-PARTY-NOTICES.txt")]
-    [InlineData("tools/net10.0/any/THIRD-PARTY-NOTICES.txt")]
+    [InlineData("tools/net11.0/any/THIRD-PARTY-NOTICES.txt")]
     public void The_CLI_package_contains_the_third_party_notices(string entry)
     {
         using var package = Open("Failover.Cli");
@@ -111,7 +111,7 @@ public sealed partial class PackageTests(PackedFeed packages)
             $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net8.0</TargetFramework>
+                <TargetFramework>net10.0</TargetFramework>
                 <DisableImplicitFrameworkReferences>true</DisableImplicitFrameworkReferences>
                 <NuGetAudit>false</NuGetAudit>
                 <RestorePackagesPath>packages</RestorePackagesPath>
@@ -132,9 +132,9 @@ public sealed partial class PackageTests(PackedFeed packages)
     {
         using var package = Open(project);
         string[] entries = [.. package.Entries.Select(entry => entry.FullName)];
-        Assert.Contains($"lib/net10.0/{project}.dll", entries);
-        Assert.Contains($"lib/net10.0/{project}.xml", entries);
-        Assert.True(HasEmbeddedSymbols(package, $"lib/net10.0/{project}.dll"), $"{project} has no embedded symbols.");
+        Assert.Contains($"lib/net11.0/{project}.dll", entries);
+        Assert.Contains($"lib/net11.0/{project}.xml", entries);
+        Assert.True(HasEmbeddedSymbols(package, $"lib/net11.0/{project}.dll"), $"{project} has no embedded symbols.");
 
         Assert.Contains("icon.png", entries);
         Assert.Contains("<icon>icon.png</icon>", Read(package, $"{project}.nuspec"), StringComparison.Ordinal);

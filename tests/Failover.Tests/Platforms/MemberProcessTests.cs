@@ -27,7 +27,8 @@ public sealed class MemberProcessTests : IAsyncDisposable
         await Eventually.TrueAsync("the child is frozen", async () =>
         {
             echo = EchoAsync("frozen");
-            await Task.WhenAny(echo, Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System));
+            await echo.WaitAsync(TimeSpan.FromMilliseconds(500), TimeProvider.System)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
             return !echo.IsCompleted;
         });
         child.Send(ProcessSignal.Continue);

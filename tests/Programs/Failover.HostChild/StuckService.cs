@@ -19,7 +19,7 @@ internal sealed class StuckService : LeaderService
             before = Interlocked.Read(ref _written);
         }
 
-        await Console.Out.WriteLineAsync("full");
+        await Console.Out.WriteLineAsync("full", CancellationToken.None);
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, CancellationToken.None);
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Failover;
@@ -22,7 +23,7 @@ public sealed partial class SettingsExampleTests
             .ToList();
 
         Assert.Contains(examples, example => example["Failover"]!["Join"] is JsonValue);
-        Assert.All(examples, example => Assert.True(Schema.Evaluate(example).IsValid, example.ToJsonString()));
+        Assert.All(examples, example => Assert.True(IsValid(example), example.ToJsonString()));
     }
 
     [Theory]
@@ -33,7 +34,9 @@ public sealed partial class SettingsExampleTests
     [InlineData("""{ "Join": 7101 }""", false)]
     [InlineData("""{ "LeaseDuration": "2" }""", false)]
     public void The_schema_accepts_the_documented_value_formats(string section, bool isValid) =>
-        Assert.Equal(isValid, Schema.Evaluate(ToSettingsFile(JsonNode.Parse(section)!.AsObject())).IsValid);
+        Assert.Equal(isValid, IsValid(ToSettingsFile(JsonNode.Parse(section)!.AsObject())));
+
+    private static bool IsValid(JsonObject file) => Schema.Evaluate(JsonSerializer.SerializeToElement(file)).IsValid;
 
     /// <summary>Puts an example that shows only a part of the settings into its place.</summary>
     private static JsonObject ToSettingsFile(JsonObject example)

@@ -20,7 +20,7 @@ public sealed partial class TestSelectionTests
         Assert.Contains(Filter, Read(".ci/common.sh"), StringComparison.Ordinal);
     }
 
-    /// <summary>On Windows, <c>dotnet test</c> and SDK 10.0.1xx do not convert the separators before they look a project up.</summary>
+    /// <summary>On Windows, <c>dotnet test</c> does not convert the separators before it looks a project up.</summary>
     [Theory]
     [InlineData(Filter)]
     [InlineData("src/Packages.slnf")]
@@ -31,7 +31,7 @@ public sealed partial class TestSelectionTests
         Assert.All(ProjectsOf(filter), project => Assert.Contains($"\"{project}\"", Read("Failover.sln"), StringComparison.Ordinal));
     }
 
-    /// <summary><c>.ci/run</c> would otherwise repeat these projects, and <c>.ci/long</c> would skip them on the newest .NET.</summary>
+    /// <summary><c>.ci/run</c> would otherwise repeat these projects.</summary>
     [Fact]
     public async Task The_CI_scripts_read_the_projects_of_the_filter()
     {

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Failover.Audit;
 using Failover.Operations;
 using Microsoft.AspNetCore.Builder;

@@ -13,7 +13,7 @@ internal static class Requires
 
     public static void SymbolicLinks() => Unix("symbolic links, which need a privilege on Windows");
 
-    /// <summary>The installation that runs this process has no SDK under Wine or <c>.ci/newest-dotnet</c>.</summary>
+    /// <summary>The installation that runs this process has no SDK under Wine.</summary>
     public static void Sdk(string feature) => Assert.SkipUnless(
         Directory.Exists(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../sdk")), $"Requires the .NET SDK, for {feature}.");
 
