@@ -4,10 +4,8 @@ namespace Outbox;
 
 /// <summary>The body of <c>POST /orders</c>.</summary>
 public sealed record NewOrder(
-    [property: Required, StringLength(100), RegularExpression(@"\P{Cc}*", ErrorMessage = "{0} must not contain control characters.")]
-    string Product,
-    [property: Range(1, 1000)]
-    int Quantity);
+    [Required, StringLength(100), RegularExpression(@"\P{Cc}*", ErrorMessage = "{0} must not contain control characters.")] string Product,
+    [Range(1, 1000)] int Quantity);
 
 public sealed record Order(Guid Id, string Product, int Quantity);
 

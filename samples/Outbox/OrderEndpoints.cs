@@ -1,4 +1,3 @@
-using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,11 +10,6 @@ internal static class OrderEndpoints
     {
         app.MapPost("/orders", async (NewOrder request, Shop shop, CancellationToken aborted) =>
         {
-            if (Validate(request) is { Count: > 0 } errors)
-            {
-                return Results.ValidationProblem(errors);
-            }
-
             var order = new Order(Guid.CreateVersion7(), request.Product, request.Quantity);
             var json = JsonSerializer.Serialize(new OrderPlaced { OrderId = order.Id }, JsonSerializerOptions.Web);
 
@@ -31,15 +25,5 @@ internal static class OrderEndpoints
             var shipments = await shop.Shipments.CountAsync(shipment => shipment.OrderId == id, aborted);
             return order is null ? Results.NotFound() : Results.Ok(new { order.Id, order.Product, order.Quantity, shipments });
         });
-    }
-
-    // AddValidation would do this, but the code that it generates for .NET 10 fails to load on .NET 11.
-    private static Dictionary<string, string[]> Validate(NewOrder request)
-    {
-        List<ValidationResult> results = [];
-        Validator.TryValidateObject(request, new ValidationContext(request), results, validateAllProperties: true);
-        return results
-            .GroupBy(result => result.MemberNames.First(), result => result.ErrorMessage!)
-            .ToDictionary(property => property.Key, property => property.ToArray());
     }
 }
