@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Storage;
 
-/// <summary>Flushes files and directories to the disk, and reports failures, which .NET's own methods ignore on Linux.</summary>
+/// <summary>Flushes files and directories to the disk, and reports failures, including EROFS, which .NET's own methods ignore.</summary>
 internal static partial class DiskFlush
 {
     private const int ReadOnlyFlag = 0;
