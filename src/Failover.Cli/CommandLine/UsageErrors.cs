@@ -21,29 +21,30 @@ internal static class UsageErrors
     public static string? Explain(ParseResult parse)
     {
         // The unmatched words of serve and run are settings, which would hide the actual error.
-        if (parse.UnmatchedTokens is not [var unmatched, ..] || !parse.CommandResult.Command.TreatUnmatchedTokensAsErrors)
+        if (!parse.CommandResult.Command.TreatUnmatchedTokensAsErrors)
         {
             return null;
         }
 
-        // An unknown option is taken for an omitted argument, which leaves the option's value unmatched.
+        // The parser takes an unknown option for an omitted argument, and leaves a separate value of that option unmatched.
         var values = parse.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens);
-        var hasLiterals = parse.Tokens.Any(token => token.Type == TokenType.DoubleDash);
-        var option = hasLiterals ? null : values.FirstOrDefault(token => token.Value.StartsWith("--", StringComparison.Ordinal));
-        return Explain(parse, option?.Value ?? unmatched);
+        var literals = parse.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash);
+        var option = values.Except(literals).FirstOrDefault(token => IsOption(token.Value));
+        var typed = option?.Value ?? parse.UnmatchedTokens.ElementAtOrDefault(0);
+        return typed is null ? null : Explain(parse, typed);
     }
 
-    /// <summary>Returns the error message for one unrecognized argument.</summary>
+    /// <summary>Returns the error message for one unrecognized argument. It omits an option's value, which may be a secret.</summary>
     public static string Explain(ParseResult parse, string typed)
     {
         var command = parse.CommandResult.Command;
         if (typed.StartsWith('-'))
         {
-            var name = typed.Split('=')[0];
-            return $"Unknown option {(KeyText.IsIn(typed) ? KeyText.Hide(name) : typed)}.{AdviseOnOption(parse.CommandResult, name)}";
+            var name = typed.Split(['=', ':', ' '])[0];
+            return $"Unknown option {KeyText.Hide(name)}.{AdviseOnOption(parse.CommandResult, name)}";
         }
 
-        typed = KeyText.Hide(typed);
+        typed = HideValue(typed);
         if (command is CliCommand { Subcommands.Count: 0 })
         {
             return $"Unexpected argument: {typed}.{AdviseOnArgument(parse, typed)}";
@@ -54,6 +55,16 @@ internal static class UsageErrors
         return $"Unknown command '{typed}'.{Suggest(match) ?? $" Available commands: {string.Join(", ", words)}."}";
     }
 
+    /// <summary>Returns an unexpected word for a message, without the value of a setting such as <c>Operators:anna=TOKEN</c>.</summary>
+    public static string HideValue(string word)
+    {
+        var shown = KeyText.Hide(word);
+        return shown.Split('=') is [var name, _, ..] ? $"{name}=…" : shown;
+    }
+
+    /// <summary>A name can begin with one dash, but cannot contain an equals sign.</summary>
+    private static bool IsOption(string word) => word.StartsWith(word.Contains('=') ? "-" : "--", StringComparison.Ordinal);
+
     private static string? AdviseOnOption(CommandResult result, string typed)
     {
         if (result.Command.Arguments.FirstOrDefault(argument => $"--{argument.Name}" == typed) is { } meant)
@@ -62,6 +73,11 @@ internal static class UsageErrors
         }
 
         string[] options = [.. OptionsOf(result).Where(option => !option.Hidden).Select(option => option.Name)];
+        if (options.Contains(typed))
+        {
+            return $" Pass {typed} and its value as two arguments, or as {typed}=VALUE.";
+        }
+
         return Suggest(Synonyms.GetValueOrDefault(typed, []).Intersect(options).FirstOrDefault() ?? Spelling.FindClosest(typed, options));
     }
 

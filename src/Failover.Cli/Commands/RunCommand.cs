@@ -78,7 +78,7 @@ internal sealed class RunCommand : HostCommand
             call.Parse.GetValue(_program)!.Prepend(call.Get(_election)).SkipLast(command.Length),
             word => election = election is null
                 ? word.Trim()
-                : throw CliException.Usage($"Unexpected argument: {KeyText.Hide(word)}. Put -- before the program.", Form));
+                : throw CliException.Usage($"Unexpected argument: {UsageErrors.HideValue(word)}. Put -- before the program.", Form));
         Check(election, command);
         var run = new RunOptions
         {

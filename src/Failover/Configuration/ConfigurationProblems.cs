@@ -33,8 +33,8 @@ internal sealed class ConfigurationProblems(string section)
     /// <summary>Adds an error about a value.</summary>
     public void Add(string key, object? value, string problem) => Record(Key(key), $"{Key(key)} = {Show(value)}: {problem}");
 
-    /// <summary>Adds an error about a section that has settings.</summary>
-    public void AddForSection(string key, string problem) => Record(Key(key), $"{Key(key)}: {problem}");
+    /// <summary>Adds an error about a section, or about an unknown key, whose value may be a secret.</summary>
+    public void AddWithoutValue(string key, string problem) => Record(Key(key), $"{Key(key)}: {problem}");
 
     /// <summary>Adds a warning about a value that is accepted.</summary>
     public void Warn(string key, object? value, string warning) => Warnings.Add($"{Key(key)} = {Show(value)} {warning}");

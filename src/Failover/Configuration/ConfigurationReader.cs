@@ -130,7 +130,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         else if (!isList && !string.IsNullOrEmpty(node.Value))
         {
             var advice = type == typeof(PromotionOptions) ? $"Set {problems.Key(key)}:Policy instead." : "Set the keys below it.";
-            problems.Add(key, HideUrl(node.Value), $"is a section and cannot have a single value. {advice}");
+            problems.AddWithoutValue(key, $"is a section and cannot have a single value. {advice}");
         }
     }
 
@@ -165,7 +165,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     {
         if (node.GetChildren().Any())
         {
-            problems.Add(key, null, "must be a single value, not a section.");
+            problems.AddWithoutValue(key, "must be a single value, not a section.");
         }
         else if (node.Value is { } value)
         {
@@ -236,9 +236,6 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     /// <summary>A webhook URL is a secret, because anyone who knows it can post to it.</summary>
     private static bool IsSecret(string key) => EndsWith(key, nameof(AlertOptions.Webhook)) || EndsWith(key, nameof(TlsOptions.Password));
 
-    /// <summary>A URL under a misspelled or misplaced key is probably the webhook's.</summary>
-    private static string? HideUrl(string? value) => value?.Contains("://", StringComparison.Ordinal) == true ? "…" : value;
-
     private static bool EndsWith(string key, string name) => key.EndsWith($":{name}", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether the value is enclosed in quotes by mistake. Labels and passwords may contain quotes.</summary>
@@ -294,6 +291,6 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
             advice = $"the valid settings are {string.Join(", ", names)}.";
         }
 
-        problems.Add(key, HideUrl(node.Value), $"is not a setting; {advice}");
+        problems.AddWithoutValue(key, $"is not a setting; {advice}");
     }
 }

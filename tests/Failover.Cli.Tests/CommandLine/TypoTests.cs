@@ -44,6 +44,17 @@ public sealed class TypoTests
     }
 
     [Fact]
+    public async Task A_name_after_two_dashes_is_not_taken_for_an_option()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(1, await tool.RunAsync("explain", "--", "--orders"));
+
+        Assert.Contains("The known name is dispatcher.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Names_are_sent_in_the_spelling_of_the_cluster()
     {
         await using var member = await FakeMember.StartAsync();

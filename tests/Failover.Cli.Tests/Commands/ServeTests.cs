@@ -56,7 +56,7 @@ public sealed class ServeTests : ProcessTests
     [Theory]
     [InlineData("serve nonsense", "Unexpected argument: nonsense.")]
     [InlineData("serve --Failover:Member", "--Failover:Member needs a value: --Failover:Member=VALUE")]
-    [InlineData("serve --Failover:LeaseDuraton 00:00:05", "Failover:LeaseDuraton = '00:00:05'")]
+    [InlineData("serve --Failover:LeaseDuraton 00:00:05", "Failover:LeaseDuraton: is not a setting")]
     [InlineData("serve --Failover:WarmUp=false --membr n1", "Unknown option --membr.")]
     [InlineData("serve --members n1=a:1,N1=b:1", "--members: 'n1' is listed more than once.")]
     [InlineData("serve --join ,", "Failover:Join = '': contains no usable address")]
@@ -81,7 +81,7 @@ public sealed class ServeTests : ProcessTests
     [InlineData("serve --audit-file .", "--audit-file = '.': must name a file")]
     [InlineData("serve --AuditTrail:File=logs/", "AuditTrail:File = 'logs/': must name a file")]
     [InlineData("serve --audit-file ~/audit.jsonl", "--audit-file = '~/audit.jsonl': '~' is not expanded")]
-    [InlineData("serve --Operators=me", "Unknown option --Operators=me.")]
+    [InlineData("serve --Operators=me", "Unknown option --Operators.")]
     [InlineData("serve --Operators:alice=secret", "Operators:alice is not valid: a token needs at least 16 ASCII characters")]
     [InlineData("serve --Operators:alice=0123456789abcdef --Viewers:bob=0123456789abcdef", "Viewers:bob has the same name or token as another user")]
     public async Task Invalid_settings_exit_with_2_and_are_named(string line, string message)

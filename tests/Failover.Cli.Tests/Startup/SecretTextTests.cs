@@ -7,7 +7,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Cli.Tests.Startup;
 
-/// <summary>A user passes the content of a file with a secret instead of its path. No error may repeat it.</summary>
+/// <summary>A user passes a secret under a wrong name, or the content of a file instead of its path. No error may repeat it.</summary>
 public sealed class SecretTextTests : ProcessTests
 {
     private const string AsksForPath = "must be the path of a file";
@@ -165,6 +165,49 @@ public sealed class SecretTextTests : ProcessTests
         Assert.Equal(2, await tool.RunAsync("serve", "--settings", $$"""{ "Operators": { "alice": "{{Token}}" } }"""));
 
         AssertHidden(Token, AsksForPath, tool.Error.Text);
+    }
+
+    [Theory]
+    [InlineData("Tls:CertificatePassword", "Tls:CertificatePassword: is not a setting")]
+    [InlineData("Password", "Password: is not a setting; did you mean Tls:Password?")]
+    [InlineData("Elections:jobs:Token", "Elections:jobs:Token: is not a setting")]
+    [InlineData("Tokens:alice", "Tokens: is not a setting")]
+    [InlineData("Alerts", "Alerts: is a section")]
+    [InlineData("Tls:Password:Value", "Tls:Password: must be a single value")]
+    public async Task An_application_names_a_wrong_setting_without_its_value(string key, string expected)
+    {
+        await CreateKeyAsync();
+
+        AssertHidden(Token, $"Failover:{expected}", await FailAsync($"--Failover:{key}={Token}"));
+    }
+
+    /// <summary>Arguments are separated by a bar, because one of them contains a space.</summary>
+    [Theory]
+    [InlineData("serve|--Operators=SECRET", "Unknown option --Operators.")]
+    [InlineData("serve|--Operators__admin=SECRET", "Unknown option --Operators__admin.")]
+    [InlineData("serve|--Failover:Token=SECRET", "Failover:Token: is not a setting")]
+    [InlineData("serve|Operators:admin=SECRET", "Unexpected argument: Operators:admin=…")]
+    [InlineData("serve|--token SECRET", "Pass --token and its value as two arguments, or as --token=VALUE.")]
+    [InlineData("run|jobs|--tokn=SECRET|--|sh", "Unknown option --tokn. Did you mean --token?")]
+    [InlineData("run|jobs|Operators:admin=SECRET|--|sh", "Unexpected argument: Operators:admin=…")]
+    [InlineData("status|--tokn=SECRET", "Unknown option --tokn. Did you mean --token?")]
+    [InlineData("status|--tokn:SECRET", "Unknown option --tokn.")]
+    [InlineData("status|--tokn|SECRET", "Unknown option --tokn.")]
+    [InlineData("explain|--tokn=SECRET", "Unknown option --tokn.")]
+    [InlineData("explain|-token=SECRET", "Unknown option -token.")]
+    [InlineData("explain|--tokn=SECRET|--|jobs", "Unknown option --tokn.")]
+    [InlineData("balance|--tokn=SECRET", "Unknown option --tokn.")]
+    [InlineData("members|move|--tokn|SECRET", "Unknown option --tokn.")]
+    [InlineData("certs|--password=SECRET", "Unknown option --password.")]
+    [InlineData("FAILOVER_TOKEN=SECRET|status", "FAILOVER_TOKEN=…")]
+    public async Task The_CLI_names_an_unknown_option_without_its_value(string line, string expected)
+    {
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync(line.Replace("SECRET", Token, StringComparison.Ordinal).Split('|')));
+
+        AssertHidden(Token, expected, tool.Error.Text);
+        AssertHidden(Token, expected, Assert.Single(tool.ServiceErrors));
     }
 
     private static string Base64(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));

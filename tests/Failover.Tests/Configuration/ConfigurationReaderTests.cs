@@ -7,9 +7,9 @@ namespace Failover.Tests.Configuration;
 public sealed class ConfigurationReaderTests
 {
     [Theory]
-    [InlineData("LeaseDuraton", "00:00:02", "Failover:LeaseDuraton = '00:00:02': is not a setting; did you mean LeaseDuration?")]
+    [InlineData("LeaseDuraton", "00:00:02", "Failover:LeaseDuraton: is not a setting; did you mean LeaseDuration?")]
     [InlineData("Quarantine:AfterResign", "00:00:02", "is not a setting; the valid settings are AfterResignation, AfterServiceFailure.")]
-    [InlineData("Elections:orders:Prority", "1", "Failover:Elections:orders:Prority = '1': is not a setting; did you mean Priority?")]
+    [InlineData("Elections:orders:Prority", "1", "Failover:Elections:orders:Prority: is not a setting; did you mean Priority?")]
     [InlineData("LeaseDuration", "2", "'2': is not a duration: a plain number would mean 2 days. Use hh:mm:ss.fff, for example 00:00:02.500.")]
     [InlineData("LeaseDuration", "2s", "'2s': is not a duration. Use hh:mm:ss.fff, for example 00:00:02.500.")]
     [InlineData("LeaseDuration", "00:00:02,5", "'00:00:02,5': is not a duration. Use hh:mm:ss.fff, for example 00:00:02.500.")]
@@ -18,16 +18,16 @@ public sealed class ConfigurationReaderTests
     [InlineData("Member", "\"n1\"", "'\"n1\"': the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.")]
     [InlineData("LeaseDuration", "'00:00:02'", "the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.")]
     [InlineData("Alerts:Webhook", "\"https://hooks.example/x\"", "Failover:Alerts:Webhook = '…': the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.")]
-    [InlineData("Alerts:WebhookUrl", "https://hooks.example/x", "Failover:Alerts:WebhookUrl = '…': is not a setting; did you mean Webhook?")]
-    [InlineData("Webhook", "https://hooks.example/x", "Failover:Webhook = '…': is not a setting; did you mean Alerts:Webhook?")]
-    [InlineData("Alerts", "https://hooks.example/x", "Failover:Alerts = '…': is a section and cannot have a single value. Set the keys below it.")]
+    [InlineData("Alerts:WebhookUrl", "https://hooks.example/x", "Failover:Alerts:WebhookUrl: is not a setting; did you mean Webhook?")]
+    [InlineData("Webhook", "https://hooks.example/x", "Failover:Webhook: is not a setting; did you mean Alerts:Webhook?")]
+    [InlineData("Alerts", "https://hooks.example/x", "Failover:Alerts: is a section and cannot have a single value. Set the keys below it.")]
     [InlineData("ClockRateTolerance", "two", "Failover:ClockRateTolerance = 'two': is not a number.")]
     [InlineData("Elections:orders:Priority", "5.5", "'5.5': must be a whole number of at most nine digits, without separators, for example 5.")]
     [InlineData("Elections:orders:Priority", "1.000", "'1.000': must be a whole number of at most nine digits, without separators, for example 5.")]
     [InlineData("TrustNetwork", "yes", "Failover:TrustNetwork = 'yes': must be true or false.")]
     [InlineData("CrashDetection", "Never", "'Never': must be one of ConnectionRefused, LeaseExpiryOnly, ConnectionRefusedByProxy.")]
     [InlineData("Elections:orders", "on", "is a section and cannot have a single value. Set the keys below it.")]
-    [InlineData("Member:Name", "n1", "Failover:Member = (not set): must be a single value, not a section.")]
+    [InlineData("Member:Name", "n1", "Failover:Member: must be a single value, not a section.")]
     public void Invalid_keys_and_values_are_reported(string key, string value, string message) =>
         Assert.EndsWith(message, Assert.Single(OptionsTester.Errors((key, value))), StringComparison.Ordinal);
 

@@ -203,7 +203,7 @@ public sealed class ValidationTests
     [Fact]
     public void All_errors_are_reported_at_once() => Assert.Equal(
         [
-            "Failover:LeaseDuraton = '00:00:03': is not a setting; did you mean LeaseDuration?",
+            "Failover:LeaseDuraton: is not a setting; did you mean LeaseDuration?",
             "Failover:Witness = 'maybe': must be true or false.",
             "Failover:ClusterId = 'my cluster': a cluster's id must be 1 to 100 letters (a-z, A-Z), digits, '-', '_' or '.'.",
             "Failover:Members:n2 = '127.0.0.1': must be host:port, for example '10.0.0.1:7000' or 'node1.example.org:7000'.",
