@@ -25,7 +25,8 @@ internal static class JoinRules
             problems.Add(
                 Key,
                 string.Join(", ", options.Join),
-                $"cannot be combined with {problems.Key("Members")}. Use Members for the initial voters, and Join for other members.");
+                $"cannot be combined with {problems.Key("Members")}. Use Members for the initial voters, and Join for other members. " +
+                "If this process shares a settings file with the voters, move Members from that file to the voters' own settings.");
         }
 
         if (options.DataDirectory is not null && (string.IsNullOrEmpty(options.Member) || options.ListenAddress is null))

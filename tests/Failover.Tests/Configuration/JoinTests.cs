@@ -39,6 +39,7 @@ public sealed class JoinTests
 
     [Theory]
     [InlineData("Members:n1", "127.0.0.1:7101", "Failover:Join = '127.0.0.1:7101': cannot be combined with Failover:Members")]
+    [InlineData("Members", "n1=127.0.0.1:7101", "move Members from that file to the voters' own settings.")]
     [InlineData("DataDirectory", "data", "Failover:DataDirectory = 'data': a member that joins (Failover:Join) needs a data directory only to become a voter")]
     [InlineData("Witness", "true", "a witness never leads")]
     [InlineData("Member", "a b", "Failover:Member = 'a b': a member's name must be")]
