@@ -38,7 +38,7 @@ public sealed class PolicyChangeTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task Fewer_approvals_warn_that_they_grant_the_open_request()
+    public async Task Fewer_approvals_warn_that_they_may_grant_the_open_request()
     {
         chromium.Require();
         await using var cluster = Create(approvals: 2, Name);
@@ -57,7 +57,7 @@ public sealed class PolicyChangeTests(Chromium chromium)
             page,
             "policy-granted",
             ["Required approvals: from 2 to 1"],
-            ["This change grants the open request of reports at once."]);
+            ["The new policy applies at once to the open request of reports, and may grant it."]);
         await Expect(page.Row(Name)).ToContainTextAsync("web2 leads in term 2");
     }
 
@@ -102,7 +102,7 @@ public sealed class PolicyChangeTests(Chromium chromium)
             ],
             [
                 "This change allows promotions without approval in 3 elections: a planned stop or a drain hands over automatically.",
-                "This change grants the open requests of 3 elections at once.",
+                "The new policy applies at once to the open requests of 3 elections, and may grant them.",
             ]);
         await Expect(page.Total("elections")).ToContainTextAsync("3 of 3");
     }

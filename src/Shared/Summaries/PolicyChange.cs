@@ -1,7 +1,6 @@
 namespace Failover.Shared;
 
 /// <summary>What the replacement of an election's policy changes, in the same words for the CLI and the dashboard.</summary>
-/// <remarks>The predictions restate <c>ApprovalRules</c>, which reads the replicated state, in terms of a status.</remarks>
 internal sealed record PolicyChange(ElectionStatus Election, PromotionPolicy Next)
 {
     /// <summary>A way in which a policy promotes without approval.</summary>
@@ -17,7 +16,7 @@ internal sealed record PolicyChange(ElectionStatus Election, PromotionPolicy Nex
         Return,
     }
 
-    /// <summary>Warns of promotions that no longer need approval, and of open requests that the changes grant.</summary>
+    /// <summary>Warns of promotions that no longer need approval, and of open requests that the changes may grant.</summary>
     public static IEnumerable<string> Warnings(IReadOnlyCollection<PolicyChange> changes)
     {
         var exemptions = changes.SelectMany(change => change.NewExemptions(), (change, exemption) => (change.Election, exemption))
@@ -27,10 +26,12 @@ internal sealed record PolicyChange(ElectionStatus Election, PromotionPolicy Nex
             yield return $"This change allows promotions without approval in {NameOrCount([.. exempted])}: {Describe(exempted.Key)}.";
         }
 
-        ElectionStatus[] granted = [.. changes.Where(change => change.GrantsRequest()).Select(change => change.Election)];
-        if (granted.Length > 0)
+        ElectionStatus[] waiting = [.. changes.Select(change => change.Election).Where(election => election.Request is not null)];
+        if (waiting.Length > 0)
         {
-            yield return $"This change grants the open {(granted.Length == 1 ? "request" : "requests")} of {NameOrCount(granted)} at once.";
+            yield return waiting.Length == 1
+                ? $"The new policy applies at once to the open request of {NameOrCount(waiting)}, and may grant it."
+                : $"The new policy applies at once to the open requests of {NameOrCount(waiting)}, and may grant them.";
         }
     }
 
@@ -97,52 +98,4 @@ internal sealed record PolicyChange(ElectionStatus Election, PromotionPolicy Nex
             && (Next.MostPromotions is null || Next.MostPromotions > max || Next.WindowMs < current.WindowMs);
         return allowsMore || (current.WithinLabel is not null && Next.WithinLabel != current.WithinLabel);
     }
-
-    /// <summary>A timeout grants nothing at once, because a new policy restarts it.</summary>
-    private bool GrantsRequest() =>
-        Election is { Request: { } request, Pause: null }
-        && Election.Candidates.Any(candidate =>
-            candidate.Excluded is null && (IsApproved(request, candidate) || IsExempt(request.Evidence, candidate)));
-
-    private bool IsApproved(PromotionRequest request, CandidateReport candidate) =>
-        request.Approvals.Count(approval => approval.Candidate == candidate.Member) >= Next.Approvals;
-
-    private bool IsExempt(Evidence evidence, CandidateReport candidate)
-    {
-        if (Next.Name == PromotionPolicy.AutomaticName)
-        {
-            return true;
-        }
-
-        if (!BuiltInPolicies.Contains(Next) || Election.PassedOver.Any(passed => passed.Session == candidate.Session))
-        {
-            return false;
-        }
-
-        if (Election.Term == 0)
-        {
-            return !Next.ApproveFirstLeader;
-        }
-
-        if (!Next.ApproveReturn && IsReturn(evidence, candidate.Member))
-        {
-            return true;
-        }
-
-        // A new policy also resets the count of automatic promotions, so only the label can still require approval.
-        return Next.Name == PromotionPolicy.WithinLimitsName
-            ? IsWithinLabel(evidence, candidate)
-            : Next.AutomaticHandover && Election.Cause is VacancyCause.HandedOver or VacancyCause.Goodbye;
-    }
-
-    private bool IsReturn(Evidence evidence, string member) =>
-        evidence.OldLeader?.Member == member
-        && Election.Cause is VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired
-            or VacancyCause.SessionReplaced or VacancyCause.Goodbye
-        && Election.PassedOver.All(passed => passed.Session.Member != member);
-
-    private bool IsWithinLabel(Evidence evidence, CandidateReport candidate) =>
-        Next.WithinLabel is not { } label
-        || evidence.RecentPromotions is not [.., var last]
-        || (last.Labels.TryGetValue(label, out var value) && candidate.Labels.GetValueOrDefault(label) == value);
 }
