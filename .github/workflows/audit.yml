@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         env:
-          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json would select a later SDK of the runner.
         with:
           dotnet-version: 11.0.x
       # Clearing the exemptions of Directory.Build.props makes errors of NU1900 (the advisories could not be downloaded)

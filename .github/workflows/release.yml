@@ -28,9 +28,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         env:
-          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json would select a later SDK of the runner.
         with:
-          dotnet-version: 11.0.x # With global.json, this action would install the unpatched 11.0.100.
+          dotnet-version: 11.0.x # The latest patch of SDK 11, although global.json also accepts later versions.
       - name: Check that the tag matches the version
         if: github.ref_type == 'tag'
         run: |
@@ -70,7 +70,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         env:
-          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json selects the oldest of the runner's own SDKs.
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json would select a later SDK of the runner.
         with:
           dotnet-version: 11.0.x
       - run: dotnet publish src/Failover.Cli -c Release -r "$RUNTIME" -p:NativeTool=true -o native

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using YamlDotNet.Serialization;
 using YamlDotNet.Serialization.NamingConventions;
 
@@ -11,7 +12,7 @@ public sealed class WorkflowTests
     [InlineData("audit.yml")]
     [InlineData("platforms.yml")]
     [InlineData("release.yml")]
-    public void The_sdk_is_installed_apart_from_the_older_ones_of_the_runner(string file)
+    public void The_sdk_is_installed_apart_from_those_of_the_runner(string file)
     {
         var setups = Read(file).Jobs.Values
             .SelectMany(job => job.Steps)
@@ -20,6 +21,16 @@ public sealed class WorkflowTests
 
         Assert.NotEmpty(setups);
         Assert.All(setups, step => Assert.Equal("${{ runner.temp }}/dotnet", step.Env.GetValueOrDefault("DOTNET_INSTALL_DIR")));
+    }
+
+    /// <summary>A self-contained or native program contains the runtime of the SDK that published it.</summary>
+    [Fact]
+    public void A_clone_uses_the_newest_released_sdk()
+    {
+        var sdk = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "global.json")))!["sdk"]!;
+
+        Assert.Equal("latestMajor", (string?)sdk["rollForward"]);
+        Assert.False((bool?)sdk["allowPrerelease"]);
     }
 
     [Fact]
