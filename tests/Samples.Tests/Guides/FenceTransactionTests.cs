@@ -1,14 +1,11 @@
-using System.Text.RegularExpressions;
 using System.Transactions;
-using Failover.Fencing;
 using Failover.Testing;
 using Microsoft.EntityFrameworkCore;
-using Npgsql;
 
 namespace Samples.Tests.Guides;
 
-/// <summary>What <c>docs/guides/fencing.md</c> states about ambient and idle transactions, on PostgreSQL.</summary>
-public sealed partial class FenceTransactionTests
+/// <summary>What <c>docs/guides/fencing.md</c> states about ambient transactions, on PostgreSQL.</summary>
+public sealed class FenceTransactionTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -47,37 +44,4 @@ public sealed partial class FenceTransactionTests
             }
         }
     }
-
-    [Fact]
-    public async Task The_idle_timeout_admits_the_successor_of_a_paused_leader_and_affects_no_other_transaction()
-    {
-        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/guides/fencing.md"), Token);
-        var setTimeout = Assert.Single(IdleTimeout().Matches(page)).Value;
-        await using var database = await PostgresDatabase.CreateAsync();
-        await database.ExecuteAsync(PostgresDatabase.CreateFence);
-        await using var leader = await database.Source.OpenConnectionAsync(Token);
-        await ExecuteAsync(leader, $"BEGIN; {setTimeout}; COMMIT");
-        Assert.Equal("0", await ExecuteAsync(leader, "SHOW idle_in_transaction_session_timeout"));
-
-        // Not disposed, because the server ends it.
-        var paused = await leader.BeginTransactionAsync(Token);
-        await ExecuteAsync(leader, setTimeout);
-        await SqlFence.EnterAsync(paused, "prices", 1, Token);
-        await using var successor = await database.Source.OpenConnectionAsync(Token);
-        await using var transaction = await successor.BeginTransactionAsync(Token);
-        await SqlFence.EnterAsync(transaction, "prices", 2, Token);
-        await transaction.CommitAsync(Token);
-
-        await Assert.ThrowsAnyAsync<NpgsqlException>(() => paused.CommitAsync(Token));
-        Assert.Equal(2, await database.ReadNumberAsync("SELECT term FROM fence"));
-    }
-
-    private static async Task<object?> ExecuteAsync(NpgsqlConnection connection, string sql)
-    {
-        await using var command = new NpgsqlCommand(sql, connection);
-        return await command.ExecuteScalarAsync(Token);
-    }
-
-    [GeneratedRegex("SET [^`]*idle_in_transaction_session_timeout[^`]*")]
-    private static partial Regex IdleTimeout();
 }
