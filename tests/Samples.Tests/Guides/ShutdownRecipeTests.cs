@@ -57,6 +57,19 @@ public sealed class ShutdownRecipeTests
     }
 
     [Fact]
+    public async Task The_kernel_kills_the_child_process_if_its_parent_dies()
+    {
+        Requires.Linux("setpriv");
+        using var folder = new TempDirectory();
+        var election = new FakeElection("export");
+        election.Grant();
+
+        await election.RunAsync(CreateExporter($"exec setpriv --dump >'{folder.PathOf("dump")}'")).SoonAsync();
+
+        Assert.Contains("Parent death signal: KILL", await File.ReadAllLinesAsync(folder.PathOf("dump"), Token));
+    }
+
+    [Fact]
     public async Task Only_a_child_process_that_fails_is_a_service_failure()
     {
         Requires.Unix("a POSIX shell");
