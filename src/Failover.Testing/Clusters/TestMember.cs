@@ -10,11 +10,8 @@ namespace Failover.Testing;
 /// </summary>
 public sealed class TestMember
 {
-    private readonly CancellationToken _applicationStopping;
-
     internal TestMember(string name, IHost host, LastError lastError)
     {
-        _applicationStopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         Name = name;
         Host = host;
         LastError = lastError;
@@ -80,11 +77,6 @@ public sealed class TestMember
         {
             await Host.StopAsync().ConfigureAwait(false);
         }
-        catch (Exception error) when (IsCancellationByShutdown(error))
-        {
-            // IElectionGroups has cancelled a BackgroundService during the handover. A signal fires ApplicationStopping before that, but
-            // StopAsync fires it afterwards. The host therefore takes the cancellation for a failure, and .NET 11 rethrows it.
-        }
         finally
         {
             Host.Dispose();
@@ -98,11 +90,4 @@ public sealed class TestMember
         await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(onStopped).ConfigureAwait(false);
         Host.Dispose();
     }
-
-    private bool IsCancellationByShutdown(Exception error) => error switch
-    {
-        OperationCanceledException cancellation => cancellation.CancellationToken == _applicationStopping,
-        AggregateException several => several.InnerExceptions.All(IsCancellationByShutdown),
-        _ => false,
-    };
 }

@@ -44,11 +44,21 @@ public sealed class ApplicationPolicyTests
         await AssertOnlyFailoverPoliciesApplyAsync(host, "/failover");
     }
 
-    [Fact]
-    public async Task The_fallback_policy_does_not_apply_or_replace_the_user()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_fallback_policy_does_not_apply_or_replace_the_user(bool callsUseRouting)
     {
         await using var host = await OperatorHost.StartAsync(
-            routes: app => app.MapGet("/orders", () => ""),
+            routes: app =>
+            {
+                if (callsUseRouting)
+                {
+                    app.UseRouting();
+                }
+
+                app.MapGet("/orders", () => "");
+            },
             services: services => AddCustomerScheme(services).AddAuthorizationBuilder().SetFallbackPolicy(CustomersOnly));
 
         using var other = await host.GetAsync("/orders");

@@ -95,7 +95,6 @@ public sealed class FrozenFenceTests
         var leadership = election.Grant();
         while (leadership.Term < term)
         {
-            election.Revoke();
             leadership = election.Grant();
         }
 

@@ -14,6 +14,7 @@ internal sealed class HandlerPump
 {
     private static readonly TimeSpan SlowCall = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DrainGrace = TimeSpan.FromSeconds(5);
+    private static readonly AsyncLocal<bool> InHandler = new();
 
     // Not a single-reader channel, which does not support Count.
     private readonly Channel<LeadershipEvent> _events = Channel.CreateUnbounded<LeadershipEvent>();
@@ -45,6 +46,9 @@ internal sealed class HandlerPump
             LogHang = LogHang,
         }.RunAsync(CancellationToken.None);
     }
+
+    /// <summary>Whether the current async flow belongs to a call of a handler.</summary>
+    public static bool IsInHandler => InHandler.Value;
 
     private string HandlerName => _handler.GetType().Name;
 
@@ -92,6 +96,7 @@ internal sealed class HandlerPump
         var leadershipEvent = await _events.Reader.ReadAsync().ConfigureAwait(false);
         Volatile.Write(ref _callStarted, _timeProvider.GetTimestamp());
         _calling = leadershipEvent;
+        InHandler.Value = true;
         try
         {
             await leadershipEvent.InvokeAsync(_handler, _stopping.Token).ConfigureAwait(false);

@@ -73,6 +73,25 @@ internal sealed class FailedHost(
         watchdog.PostCancellation(() => StopApplication(lifetime));
     }
 
+    /// <summary>Cancels <see cref="Stopping"/> without marking the host as failed. Does not wait for the token's callbacks.</summary>
+    public void AnnounceStop()
+    {
+        if (lifetime is null || IsStopping)
+        {
+            return;
+        }
+
+        var hasReturned = false;
+        watchdog.PostCancellation(() =>
+        {
+            StopApplication(lifetime);
+            Volatile.Write(ref hasReturned, true);
+        });
+
+        // Polls, because a callback on the token could be queued behind one that blocks. A fake lifetime may never cancel it.
+        SpinWait.SpinUntil(() => IsStopping || Volatile.Read(ref hasReturned));
+    }
+
     private static void StopApplication(IHostApplicationLifetime lifetime)
     {
         try
