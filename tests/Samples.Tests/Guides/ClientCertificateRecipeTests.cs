@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Failover.Testing;
 using Microsoft.AspNetCore.Authentication.Certificate;
@@ -52,6 +53,29 @@ public sealed class ClientCertificateRecipeTests
         Assert.Equal("ops-desk", (await PauseAsync(member, client)).Actor);
     }
 
+    [Fact]
+    public async Task No_URL_is_fetched_from_an_untrusted_client_certificate()
+    {
+        using var publisher = new TcpListener(IPAddress.Loopback, 0);
+        publisher.Start();
+        using var port = new ReservedPort();
+        var operators = $"https://127.0.0.1:{port.Number}";
+        using var server = new TestAuthority().Issue("localhost");
+        using var own = new TestAuthority { PublishedAt = new Uri($"http://{publisher.LocalEndpoint}/ca.crt") }.Issue("stranger");
+        await using var cluster = CreateCluster(new DocsPage(PagePath).LoadApplication(Example), builder =>
+        {
+            builder.Configuration["Kestrel:Endpoints:Operators:Url"] = operators;
+            builder.WebHost.UseKestrel(kestrel => kestrel.Configure(builder.Configuration.GetSection("Kestrel")));
+            builder.WebHost.ConfigureKestrel(kestrel => kestrel.ConfigureHttpsDefaults(https => https.ServerCertificate = server));
+        });
+        await StartAsync(cluster);
+        using var stranger = Connect(operators, server, own);
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => GetAsync(stranger, Status));
+
+        Assert.False(publisher.Pending());
+    }
+
     /// <summary>Replaces the machine's trust store, which a test must not change.</summary>
     private static void Trust(WebApplicationBuilder builder, TestAuthority authority, X509Certificate2 server)
     {
@@ -71,7 +95,7 @@ public sealed class ClientCertificateRecipeTests
     {
         var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => server.Equals(certificate);
-        handler.SslOptions.ClientCertificateContext = own is null ? null : SslStreamCertificateContext.Create(own, null);
+        handler.SslOptions.ClientCertificateContext = own is null ? null : SslStreamCertificateContext.Create(own, null, offline: true);
         return new(handler) { BaseAddress = new(address) };
     }
 }
