@@ -77,9 +77,6 @@ internal sealed record MemberSettings
         return new SessionMessage.Hello(session)
         {
             Origin = session.IsNonVoter ? state.Origin : null,
-            HasPolicies = true,
-            ReadsRejections = true,
-            ReadsKeySourceProblems = true,
             ReadsStuckServices = true,
             MaxFormat = DataFormat.Latest,
             ClusterAddress = ClusterAddress,

@@ -38,18 +38,7 @@ internal sealed class CandidacyWaiters(DriverContext context)
         }
     }
 
-    /// <summary>Handles the rejection of an election or a whole group.</summary>
-    public void OnRejected(string name)
-    {
-        if (name.EndsWith('*'))
-        {
-            CompleteSettled();
-        }
-        else
-        {
-            CompleteIfSettled(name);
-        }
-    }
+    public void OnRejected(string election) => CompleteIfSettled(election);
 
     /// <summary>Completes all calls that no longer need to wait.</summary>
     public void CompleteSettled()

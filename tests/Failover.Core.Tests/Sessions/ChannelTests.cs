@@ -50,6 +50,15 @@ public sealed class ChannelTests
     }
 
     [Fact]
+    public void The_hello_has_the_flag_that_a_coordinator_of_2_0_requires()
+    {
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.Connected("c", 1, _member.Now);
+
+        Assert.True(Assert.Single(_member.Sent<SessionMessage.Hello>()).ReadsStuckServices);
+    }
+
+    [Fact]
     public void Rule4_an_outdated_incarnation_sends_a_new_hello_with_a_greater_one()
     {
         _member.Session.SetCoordinator("c", _member.Now);

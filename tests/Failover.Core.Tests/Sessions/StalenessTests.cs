@@ -82,13 +82,10 @@ public sealed class StalenessTests
         Assert.True(_member.IsActing());
     }
 
-    /// <summary>A coordinator of 1.11.1 or older sends no index.</summary>
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_member_is_not_stale_while_nothing_changes(bool hasIndex)
+    [Fact]
+    public void A_member_is_not_stale_while_nothing_changes()
     {
-        ConfirmUntil(60_000, hasIndex ? _member.Log.State.Index : 0);
+        ConfirmUntil(60_000, _member.Log.State.Index);
 
         Assert.Empty(Levels);
         Assert.True(_member.IsActing());

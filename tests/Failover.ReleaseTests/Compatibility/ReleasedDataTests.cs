@@ -36,6 +36,7 @@ public sealed class ReleasedDataTests
     [InlineData("4529711f-recovered", "n1")]
     [InlineData("d375e0a0", "n1", "n2", "n3")]
     [InlineData("62d0ecde", "n1", "n2", "n3")]
+    [InlineData("97e70513", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -95,6 +96,7 @@ public sealed class ReleasedDataTests
     [InlineData("4529711f")]
     [InlineData("d375e0a0")]
     [InlineData("62d0ecde")]
+    [InlineData("97e70513")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));

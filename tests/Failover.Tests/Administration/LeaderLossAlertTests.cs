@@ -165,9 +165,10 @@ public sealed class LeaderLossAlertTests
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void A_new_coordinator_repeats_the_id_once_and_resolves_it(bool hasJustStarted)
+    [InlineData(false, "n1 service-failing", "n2 service-resolved")]
+    [InlineData(true, "n1 service-failing", "n2 service-failing", "n2 service-resolved")]
+    public void A_new_coordinator_resolves_the_incident_and_repeats_it_only_if_it_has_just_started(
+        bool hasJustStarted, params string[] sent)
     {
         _scene.Expire(terms: 50);
         _scene.Stop("n1");
@@ -180,26 +181,18 @@ public sealed class LeaderLossAlertTests
         _scene.Expire(terms: 10);
         _scene.Lead(FiveMinutes);
 
-        AssertSent("n1 service-failing", "n2 service-failing", "n2 service-resolved");
+        AssertSent(sent);
     }
 
     [Fact]
-    public void A_member_sends_and_resolves_what_a_coordinator_of_an_earlier_release_does_not()
+    public void A_new_coordinator_sends_the_alert_that_its_predecessor_missed()
     {
-        // Such a coordinator ignores lost leaders, like a member without a watch.
         _scene.Stop("n1");
-        _scene.Expire(terms: 20);
-        Assert.Empty(_scene.Sent);
-
-        for (var round = 0; round < 2; round++)
-        {
-            _scene.Coordinator = "n2";
-            _scene.Expire(terms: 1);
-            _scene.Coordinator = "n1";
-            _scene.Expire(terms: 1);
-        }
-
+        _scene.Expire(terms: 6);
+        _scene.Pass(1);
+        _scene.Coordinator = "n2";
         _scene.Lead(FiveMinutes);
+
         AssertSent("n2 service-failing", "n2 service-resolved");
     }
 

@@ -91,15 +91,15 @@ public sealed class MostOfSetAlertTests
     }
 
     [Fact]
-    public void A_new_coordinator_sends_it_because_an_earlier_release_does_not()
+    public void A_new_coordinator_resolves_it_without_repeating_it()
     {
-        _scene.Stop("n1");
         Break(1, 20);
         _scene.Pass(120);
+        _scene.Stop("n1");
         _scene.Coordinator = "n2";
         Repair(2, 20);
 
-        AssertSent(Second, $"ends {Second}");
+        AssertSent(First, Second, $"ends {Second}");
     }
 
     private void Break(int first, int last)

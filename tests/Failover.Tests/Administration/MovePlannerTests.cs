@@ -16,15 +16,14 @@ public sealed class MovePlannerTests
     [InlineData("n3", false, "n2 n2 n2", "n3")]
     [InlineData("n1", false, "n2 n2 n3 n3", "")]
     [InlineData("n1", true, "", "n1")]
-    [InlineData("n1", null, "", "n1")]
-    public async Task A_starved_member_receives_nothing_and_gives_up_its_excess_if_it_is_known_to_make_progress(
-        string starved, bool? isStalled, string targets, string skipped)
+    public async Task A_starved_member_receives_nothing_and_gives_up_its_excess_if_it_makes_progress(
+        string starved, bool isStalled, string targets, string skipped)
     {
         var state = CreateState();
         var limits = new BalanceLimits(state, DateTimeOffset.UnixEpoch);
-        string[] stalled = isStalled == true ? [starved] : [];
+        string[] stalled = isStalled ? [starved] : [];
 
-        Assert.Equal(targets, await PlanAsync(state, limits, [starved], isStalled is null ? null : stalled));
+        Assert.Equal(targets, await PlanAsync(state, limits, [starved], stalled));
         Assert.Equal(skipped, string.Join(' ', limits.SkippedMembers.Select(one => one.Member)));
     }
 
@@ -67,7 +66,7 @@ public sealed class MovePlannerTests
 
     [Fact]
     public async Task An_approved_plan_ignores_starvation_and_service_failures() =>
-        Assert.Equal("n2 n2 n3 n3", await PlanAsync(CreateState(failedOn: "n3"), limits: null, ["n3"]));
+        Assert.Equal("n2 n2 n3 n3", await PlanAsync(CreateState(failedOn: "n3"), limits: null, ["n3"], stalled: []));
 
     /// <summary>Returns the sorted targets of the moves.</summary>
     private static async Task<string> PlanAsync(

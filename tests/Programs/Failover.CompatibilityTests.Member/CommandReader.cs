@@ -25,11 +25,7 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
                 ["lead", var election] => LeadAsync(election, stoppingToken),
                 ["load", var entries] => LoadAsync(int.Parse(entries, null), stoppingToken),
                 ["expect", var names] => ExpectAsync(names.Split(' '), stoppingToken),
-#if HAS_APPROVED_DRAINS
                 ["drain", var member] => DrainAsync(member, stoppingToken),
-#endif
-
-                // As JSON, because the oldest release lacks the types of the newer commands.
                 ["execute", var json] => RepeatUntilDoneAsync(JsonSerializer.Deserialize<OperatorCommand>(json)!, stoppingToken),
                 _ => throw new InvalidOperationException($"Unknown input: {line}"),
             });
@@ -86,7 +82,6 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
         }
     }
 
-#if HAS_APPROVED_DRAINS
     /// <summary>Repeats an approved drain until it has succeeded and the member leads nothing.</summary>
     private async Task DrainAsync(string member, CancellationToken stoppingToken)
     {
@@ -107,7 +102,6 @@ internal sealed class CommandReader(IFailoverOperations operations, IFailoverClu
             await Task.Delay(Pause, TimeProvider.System, stoppingToken);
         }
     }
-#endif
 
     /// <summary>Appends the given number of entries to the log.</summary>
     private async Task LoadAsync(int entries, CancellationToken stoppingToken)

@@ -19,18 +19,11 @@ var failover = builder.Services.AddFailover(builder.Configuration.GetSection("Fa
     .AddLeaderService<Worker>("orders")
     .AddLeaderService<Worker>("stock")
     .AddAuditFile(builder.Configuration["AuditFile"]!);
-if (builder.Configuration["ExtraElection"] is { } extra)
-{
-    failover.AddElection(extra);
-}
-
 builder.Services.AddHostedService<CommandReader>();
-#if HAS_GROUPS
 TenantFile.Register(failover, builder.Configuration["TenantFile"]);
 if (builder.Configuration["Workloads"] is not null)
 {
     Workloads.Register(failover);
 }
 
-#endif
 await builder.Build().RunAsync();

@@ -1,4 +1,3 @@
-#if HAS_GROUPS
 namespace Failover.CompatibilityTests.Member;
 
 /// <summary>The partition set <c>shards</c>, and the election <c>reports</c> with a custom policy.</summary>
@@ -16,4 +15,3 @@ internal static class Workloads
             ValueTask.FromResult(PromotionVerdict.Promote());
     }
 }
-#endif

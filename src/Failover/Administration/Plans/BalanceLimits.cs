@@ -27,7 +27,7 @@ internal sealed class BalanceLimits
 
     public IEnumerable<SkippedMember> SkippedMembers => _skipped.OrderBy(skipped => skipped.Member, StringComparer.Ordinal);
 
-    /// <summary>The exclusion has no kind, because the CLI of 1.11 cannot read a report with a new one.</summary>
+    /// <summary>The exclusion has no kind, because the CLI of 2.0 cannot read a report with a new one.</summary>
     public IEnumerable<BalanceExclusion> Exclusions =>
         _unproven.Count == 0 ? [] : [new BalanceExclusion("the previous leader's service failed recently", _unproven)];
 
@@ -55,13 +55,12 @@ internal sealed class BalanceLimits
     /// <summary>Returns the holders that the thread pools in the coordinator's explanation leave.</summary>
     public string[] WithoutStarved(string leader, string[] holders, Explanation? explanation)
     {
-        if (explanation?.StarvedMembers is not { } starved)
+        if (explanation is not { StarvedMembers: { } starved, StalledMembers: { } stalled })
         {
             return holders;
         }
 
-        // A coordinator of an earlier release does not report whether a starved pool makes progress.
-        var isStalled = (explanation.StalledMembers ?? starved).Contains(leader);
+        var isStalled = stalled.Contains(leader);
         string[] skipped = isStalled ? [leader] : [.. holders.Where(member => member != leader && starved.Contains(member))];
         Skip(skipped, "its thread pool is starved");
         return isStalled ? [] : [.. holders.Except(skipped)];
