@@ -26,3 +26,4 @@ jobs:
       # Clearing the exemptions of Directory.Build.props makes errors of NU1900 (the advisories could not be downloaded)
       # and NU1901 to NU1904 (a vulnerability of any severity).
       - run: dotnet restore Failover.sln --force -p:NuGetAudit=true -p:NuGetAuditMode=all -p:WarningsNotAsErrors=
+      - run: dotnet restore samples/AppHost --force -p:NuGetAudit=true -p:NuGetAuditMode=all -p:WarningsNotAsErrors=

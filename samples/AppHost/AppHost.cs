@@ -1,14 +1,17 @@
+const string WebProject = "../Web/Web.csproj";
+
 var builder = DistributedApplication.CreateBuilder(args);
 
 // The application's replicas. One of them is the leader and does the work.
-var web = builder.AddProject<Projects.Web>("web")
+var web = builder.AddDotnetProject("web", WebProject)
     .WithReplicas(5)
     .WithEnvironment("Failover__Member", "{{ .Name }}"); // Aspire's name for the replica.
 
 // Three witnesses: voters that never lead. Each keeps a log on disk.
-var voters = ((string[])["n1", "n2", "n3"]).Select(name => builder.AddProject<Projects.Web>(name, launchProfileName: null)
+var voters = ((string[])["n1", "n2", "n3"]).Select(name => builder
+    .AddDotnetProject(name, WebProject, options => options.ExcludeLaunchProfile = true)
     .WithHttpEndpoint()
-    .WithEndpoint(name: "cluster", isProxied: false) // Before Aspire 13.5, an endpoint without a proxy needs a fixed port.
+    .WithEndpoint(name: "cluster", isProxied: false)
     .WithEnvironment("Failover__Member", name)
     .WithEnvironment("Failover__Witness", "true")).ToArray();
 

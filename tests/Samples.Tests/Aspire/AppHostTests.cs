@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Reflection;
+using System.Xml.Linq;
 
 namespace Samples.Tests.Aspire;
 
@@ -8,6 +10,7 @@ public sealed class AppHostTests : IDisposable
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     private readonly TempDirectory _home = new();
+    private readonly TempDirectory _tools = new();
     private readonly HttpClient _client = new();
 
     /// <summary>What each member that runs answered last, for the message of a failure.</summary>
@@ -18,6 +21,7 @@ public sealed class AppHostTests : IDisposable
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The replicas are found in /proc.");
         Requires.Sdk("Aspire, which starts the replicas with 'dotnet run'");
+        await BuildAsync();
         var started = new OrchestratedProcesses(_home.FullName);
         try
         {
@@ -25,6 +29,14 @@ public sealed class AppHostTests : IDisposable
             {
                 ["HOME"] = _home.FullName,
                 ["XDG_DATA_HOME"] = "",
+
+                // Aspire builds Web. That build needs the user's NuGet settings and packages, and must leave no server running.
+                ["DOTNET_CLI_HOME"] = Environment.GetEnvironmentVariable("DOTNET_CLI_HOME")
+                    ?? Environment.GetFolderPath(Environment.SpecialFolder.UserProfile),
+                ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
+                ["MSBUILDDISABLENODEREUSE"] = "1",
+                ["UseSharedCompilation"] = "false",
+
                 ["ASPNETCORE_URLS"] = "http://127.0.0.1:0",
                 ["ASPIRE_ALLOW_UNSECURED_TRANSPORT"] = "true",
                 ["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = "http://127.0.0.1:0",
@@ -59,6 +71,19 @@ public sealed class AppHostTests : IDisposable
     {
         _client.Dispose();
         _home.Dispose();
+        _tools.Dispose();
+    }
+
+    /// <summary>Builds the sample with the matching Aspire CLI, which the solution does not require.</summary>
+    private async Task BuildAsync()
+    {
+        var project = Path.Combine(Repository.Root, "samples", "AppHost", "AppHost.csproj");
+        var version = XElement.Load(Path.Combine(Repository.Root, "Directory.Packages.props")).Descendants("AspireVersion").Single().Value;
+        await DotNet.RunAsync(Repository.Root, "tool", "install", "Aspire.Cli", "--version", version, "--tool-path", _tools.FullName);
+
+        var configuration = typeof(AppHostTests).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
+        var path = $"{_tools.FullName}{Path.PathSeparator}{Environment.GetEnvironmentVariable("PATH")}";
+        await DotNet.RunProgramAsync("dotnet", Repository.Root, ["build", project, "-c", configuration], ("PATH", path));
     }
 
     /// <summary>Waits for a replica that says of itself that it leads.</summary>
