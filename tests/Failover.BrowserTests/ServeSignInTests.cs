@@ -168,6 +168,38 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
         await Expect(Name(view.Page)).ToHaveTextAsync("alice");
     }
 
+    /// <summary>Cookies ignore the port, so the member also receives the one that was set at the proxy's root.</summary>
+    [Fact]
+    public async Task A_sign_out_that_reveals_an_earlier_sign_in_is_reported()
+    {
+        await using var proxy = await PathProxy.StartAsync("/", $"{voter.Address}/failover/");
+        await using var view = await chromium.OpenAsync();
+        await SignInAsync(view.Page, $"{proxy.Address}/", "alice");
+        await SignInAsync(view.Page, $"{voter.Address}/failover/sign-in", ServedVoter.Viewer);
+
+        await SignOutButton(view.Page).ClickAsync();
+
+        await Expect(new OperatorPage(view).Toasts).ToContainTextAsync(
+            "You may still be signed in.This browser also has a sign-in as alice");
+        await Expect(Name(view.Page)).ToHaveTextAsync("alice");
+        await view.CheckOnPhoneAsync("still-signed-in");
+
+        await view.Page.GotoAsync($"{proxy.Address}/");
+        await SignOutAsync(view.Page);
+    }
+
+    [Fact]
+    public async Task A_sign_out_whose_result_cannot_be_checked_is_reported()
+    {
+        await using var view = await chromium.OpenAsync();
+        await SignInAsync(view.Page, $"{voter.Address}/failover/", "alice");
+        await view.Page.RouteAsync("**/permissions", route => route.AbortAsync());
+
+        await SignOutButton(view.Page).ClickAsync();
+
+        await Expect(new OperatorPage(view).Toasts).ToContainTextAsync("You may still be signed in.");
+    }
+
     private static ILocator Name(IPage page) => page.Locator("#user bdi");
 
     private static ILocator SignOutButton(IPage page) => page.GetByRole(AriaRole.Button, new() { Name = "Sign out" });

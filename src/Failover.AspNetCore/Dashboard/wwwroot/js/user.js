@@ -1,6 +1,6 @@
 // The user's name in the header, and the button that signs out.
 
-import { signOut } from './api.js';
+import { read, signOut } from './api.js';
 import { h, bdi, update } from './dom.js';
 import { toast } from './toasts.js';
 import { sentence } from './words.js';
@@ -16,9 +16,28 @@ export function showUser(user) {
   ]);
 }
 
+/** Returns the user whose cookie the browser still sends, or null. A sign-out deletes only the cookie of the page's own path. */
+async function findRemainingUser() {
+  try {
+    const user = await read('permissions');
+    return user.canSignOut ? user : null;
+  } catch (error) {
+    if (error.status === 401) {
+      return null;
+    }
+    throw error;
+  }
+}
+
 async function leave() {
   try {
     await signOut();
+    const user = await findRemainingUser();
+    if (user) {
+      toast('bad', 'You may still be signed in.', `This browser also has a sign-in as ${user.actor} from another address of this host, `
+        + 'such as a proxy. Sign out there, or delete the cookies of this site.');
+      return;
+    }
     // The next person at this machine must not see the cluster's data.
     location.reload();
   } catch (error) {
