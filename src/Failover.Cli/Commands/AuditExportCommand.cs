@@ -66,7 +66,10 @@ internal sealed class AuditExportCommand : CliCommand
     private async Task<long> WriteAsync(Call call, TextWriter writer, CancellationToken cancellationToken)
     {
         var election = _key.Apply(call, call.Get(_election));
-        StatusView.Warn(call.Printer, await call.GetStatusAsync(StatusScope.NoElections, cancellationToken), isOutputData: true);
+        var scope = election is null ? StatusScope.NoElections : new StatusScope(new ElectionSelector { Names = [election] });
+        var status = await call.GetStatusAsync(scope, cancellationToken);
+        StatusView.Warn(call.Printer, status, isOutputData: true);
+        AuditView.ExplainSet(call.Printer, election, status);
         var count = 0L;
         await foreach (var record in AuditReader.ReadAllAsync(call, call.Get(_after) ?? 0, election, cancellationToken))
         {

@@ -43,6 +43,7 @@ internal sealed class AuditListCommand : CliCommand
         var election = _key.Apply(call, call.Get(_election));
         var limit = call.Get(_limit) ?? DefaultLimit;
         var status = await call.GetStatusAndWarnAsync(ScopeOf(election), cancellationToken);
+        AuditView.ExplainSet(call.Printer, election, status);
         var newest = call.Get(_after) is null ? status.AuditCount : 0;
         IReadOnlyList<AuditRecord> records;
         if (call.Get(_decisions))

@@ -40,6 +40,30 @@ internal static class AuditView
         printer.Grid(grid);
     }
 
+    /// <summary>Explains why the records of its elections are missing if a name is that of a partition set or a group.</summary>
+    public static void ExplainSet(Printer printer, string? name, ClusterStatus status)
+    {
+        if (name is null || status.Elections.Any(election => election.Name == name))
+        {
+            return;
+        }
+
+        if (status.Elections.FirstOrDefault(election => IsNamed(election.Partition?.Set)) is { } partition)
+        {
+            printer.Note(
+                $"{name} is a partition set, and records belong to single partitions. Name one, for example with ",
+                Piece.Command($"--election {partition.Name}"));
+        }
+        else if (status.Elections.FirstOrDefault(election => IsNamed(election.Group)) is { } keyed)
+        {
+            printer.Note(
+                $"{name} is an election group, and records belong to single keys. Name one with ",
+                Piece.Command($"--election {keyed.Group} {printer.KeyOption} KEY"));
+        }
+
+        bool IsNamed(string? set) => string.Equals(set, name, StringComparison.OrdinalIgnoreCase);
+    }
+
     /// <summary>Prints one streamed record on a single line or, on a terminal, with its details on a second line.</summary>
     public static void Follow(Printer printer, AuditRecord record)
     {

@@ -159,7 +159,7 @@ internal sealed class Fleet : IAsyncDisposable
         options.Labels["zone"] = $"eu-west-{(options.Member![^1] % 3) + 1}";
     }
 
-    private sealed class IdleService : LeaderService
+    public sealed class IdleService : LeaderService
     {
         protected override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
             Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);

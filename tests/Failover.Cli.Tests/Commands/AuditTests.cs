@@ -25,6 +25,31 @@ public sealed class AuditTests : IDisposable
         Assert.DoesNotContain("58 ", tool.Out.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("list", "orders.0", "orders", "records belong to single partitions. Name one, for example with --election orders.0")]
+    [InlineData("export", "orders.0", "Orders", "records belong to single partitions. Name one, for example with --election orders.0")]
+    [InlineData("list", "tenant~acme", "tenant", "records belong to single keys. Name one with --election tenant --key KEY")]
+    [InlineData("list", "orders.0", "orders.0", null)]
+    [InlineData("list", "orders.0", "removed", null)]
+    public async Task A_partition_set_or_a_group_leads_to_its_elections(string command, string election, string typed, string? advice)
+    {
+        var partition = election == "orders.0" ? new PartitionSet("orders", 2)[0] : null;
+        var cluster = new FakeCluster { Election = FakeCluster.Led("n1", 5) with { Name = election, Partition = partition } };
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("audit", command, "--election", typed));
+
+        if (advice is null)
+        {
+            Assert.Empty(tool.Error.Text);
+        }
+        else
+        {
+            Assert.Contains(advice, tool.Error.Text, StringComparison.Ordinal);
+        }
+    }
+
     [Fact]
     public async Task An_approval_labels_its_member_as_proposed()
     {

@@ -1,7 +1,7 @@
 // The audit trail: the newest page lives, older ones are fetched as they are asked for.
 
 import { h, bdi, update } from './dom.js';
-import { read } from './api.js';
+import { read, readOverview } from './api.js';
 import { displayName } from './keys.js';
 import { duration, isDetected, timeOf } from './words.js';
 
@@ -11,6 +11,7 @@ const PAGE = 15;
 export class Audit {
   #elements;
   #lines = [];
+  #set = null;
   #cursors = [];
   #count = null;
   #reads = 0;
@@ -64,12 +65,13 @@ export class Audit {
 
     // One more than the page shows tells whether there is another.
     const query = { election: this.election, limit: PAGE + 1, ...(cursors.length > 0 ? { before: cursors.at(-1) } : {}) };
-    const lines = await read(`overview/audit?${new URLSearchParams(query)}`).catch(error => {
+    const [lines, set] = await Promise.all([read(`overview/audit?${new URLSearchParams(query)}`), findSet(this.election)]).catch(error => {
       this.#cursors = shown;
       throw error;
     });
     if (number === this.#reads) {
       this.#lines = lines;
+      this.#set = set;
       this.#draw();
     }
   }
@@ -78,7 +80,8 @@ export class Audit {
     const { list, place, newer, older } = this.#elements;
     const page = this.#lines.slice(0, PAGE);
     const isLast = this.#lines.length <= PAGE;
-    update(list, page.length === 0 ? h('p', { class: 'empty' }, 'There are no records.') : h('table', { class: 'grid audit' },
+    const notice = this.#set ? setNotice(this.#set) : page.length === 0 && 'There are no records.';
+    update(list, notice && h('p', { class: 'empty' }, notice), page.length > 0 && h('table', { class: 'grid audit' },
       h('thead', null, h('tr', null, ['No.', 'Time', 'Event', 'Subject', 'Details'].map(title => h('th', { scope: 'col' }, title)))),
       h('tbody', null, page.map(row))),
     isLast && this.#isTruncated ? h('p', { class: 'truncated' }, 'Older records are not retained.') : null);
@@ -86,6 +89,25 @@ export class Audit {
     newer.disabled = this.#cursors.length === 0;
     older.disabled = isLast;
   }
+}
+
+/** Returns the row name of the partition set or group that a name refers to, or null. An election of that name takes precedence. */
+async function findSet(name) {
+  if (!name) {
+    return null;
+  }
+  const { rows, details } = await readOverview({ name, details: name, limit: 1 });
+  const set = rows[0]?.set?.name;
+  const isNamed = set?.replace(/~\*$/, '').toLowerCase() === name.toLowerCase();
+  return isNamed && !details.some(election => election.name === name) ? set : null;
+}
+
+function setNotice(set) {
+  const [kind, part] = set.endsWith('~*') ? ['an election group', 'key'] : ['a partition set', 'partition'];
+  return [
+    bdi(set), ` is ${kind}, and records belong to single ${part}s.`,
+    ` Expand it under Elections, expand a ${part}, and click Audit trail.`,
+  ];
 }
 
 const row = ({ record, action, explanation, isRejection }) => h('tr', { 'data-key': String(record.number), 'data-verb': record.verb },
