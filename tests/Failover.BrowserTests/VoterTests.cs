@@ -47,12 +47,28 @@ public sealed class VoterTests(Chromium chromium)
         await page.SubmitAsync("Move", "voters are n1, n2, n3. Voter n3 is down. No more voters may fail");
         await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
 
+        await page.OpenDialogAsync("add-member", "n4");
+        await page.ReasonAsync("a fourth machine");
+        await page.DryRunAsync(
+            "Would be done: the voters are n1, n2, n3, n4; now the voters are n1, n2, n3; " +
+            $"n4 is recorded at {members.Network.AddressOf("n4")}. " +
+            "Voter n3 is down. The new voter set tolerates no more failures: the next one would stop the cluster.");
+        await view.Page.Keyboard.PressAsync("Escape");
+
+        await page.OpenDialogAsync("remove-member", "n3");
+        await page.ReasonAsync("disk failure");
+        await page.DryRunAsync(
+            "Would be done: the voters are n1, n2, and neither may fail; now the voters are n1, n2, n3. " +
+            "Voter n3 is down. The new voter set tolerates no failures: the next one would stop the cluster.");
+        await view.Page.Keyboard.PressAsync("Escape");
+
         await page.OpenDialogAsync("replace-member", "n3");
         await page.ChooseAsync("New voter", "n4");
         await page.ReasonAsync("disk failure");
         await page.DryRunAsync(
             $"Would be done: the voters are n1, n2, n4; now the voters are n1, n2, n3; n4 is recorded at {members.Network.AddressOf("n4")}. " +
-            "Voter n3 is down. No more voters may fail: the next failure stops the cluster.");
+            "Voter n3 is down. The new voter set tolerates 1 failure.");
+        await view.CheckOnPhoneAsync("replace-dry-run");
         await page.SubmitAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToHaveCountAsync(0);
         await Expect(page.Audit("members-changed").First).ToContainTextAsync("n4 replaced voter n3");

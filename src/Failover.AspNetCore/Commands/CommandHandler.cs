@@ -74,7 +74,7 @@ internal sealed class CommandHandler(ManagementApi api)
         }
 
         result = command.ChangesVoters && result.Done && IsForDisplay(context)
-            ? result with { Message = VoterText.DescribeChange(result.Message, api.Operations.Status.Voters) }
+            ? result with { Message = DescribeVoters(request, result.Message, api.Operations.Status.Voters) }
             : WithRequestedWording(context, result);
         if (!result.Done)
         {
@@ -94,4 +94,12 @@ internal sealed class CommandHandler(ManagementApi api)
         IsForDisplay(context) ? result with { Message = DisplayText.WithKeys(result.Message) } : result;
 
     public static bool IsForDisplay(HttpContext context) => context.Request.Headers[WordingHeader] == "display";
+
+    private static string DescribeVoters(OperatorCommand command, string message, VoterHealth? voters) => command switch
+    {
+        OperatorCommand.AddMember { DryRun: true } add => VoterText.DescribeDryRun(message, voters, removed: null, add.Member),
+        OperatorCommand.RemoveMember { DryRun: true } remove => VoterText.DescribeDryRun(message, voters, remove.Member, added: null),
+        OperatorCommand.ReplaceMember { DryRun: true } replace => VoterText.DescribeDryRun(message, voters, replace.Member, replace.Next),
+        _ => VoterText.DescribeChange(message, voters),
+    };
 }

@@ -15,6 +15,8 @@ internal sealed class MembersAddCommand : MembershipCommand
     protected override Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         ShowAddressAsync(call, call.Get(Member), cancellationToken);
 
+    protected override Argument<string> Added => Member;
+
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
         Plan.ForMember(member, "add", $"Add {member} as a voter?", new AddBody { Address = call.Get(_address) });
 }

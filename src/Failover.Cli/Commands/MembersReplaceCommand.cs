@@ -17,6 +17,10 @@ internal sealed class MembersReplaceCommand : MembershipCommand
         Options.Add(_address);
     }
 
+    protected override Argument<string> Removed => Member;
+
+    protected override Argument<string> Added => _next;
+
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status)
     {
         var next = KnownNames.FindMember(call.Get(_next), status?.Members.Select(known => known.Name) ?? []);

@@ -6,6 +6,12 @@ namespace Failover.Cli.Commands;
 internal abstract class MembershipCommand(string name, string description, params Example[] examples)
     : MemberCommand(name, description, ReasonRule.Required, confirms: true, examples)
 {
+    /// <summary>The argument that names the voter to remove, or null.</summary>
+    protected virtual Argument<string>? Removed => null;
+
+    /// <summary>The argument that names the new voter, or null.</summary>
+    protected virtual Argument<string>? Added => null;
+
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await base.PlanAsync(call, cancellationToken);
@@ -21,7 +27,13 @@ internal abstract class MembershipCommand(string name, string description, param
         }
 
         var status = await TryReadStatusAsync(call, cancellationToken);
-        return result with { Message = VoterText.DescribeChange(result.Message, status?.Voters) };
+        var message = result.IsDryRun && status is not null
+            ? VoterText.DescribeDryRun(result.Message, status.Voters, NameOf(Removed), NameOf(Added))
+            : VoterText.DescribeChange(result.Message, status?.Voters);
+        return result with { Message = message };
+
+        string? NameOf(Argument<string>? argument) =>
+            argument is null ? null : KnownNames.FindMember(call.Get(argument), status.Members.Select(known => known.Name));
     }
 
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>

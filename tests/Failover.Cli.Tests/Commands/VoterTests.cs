@@ -86,6 +86,37 @@ public sealed class VoterTests
         Assert.Equal($"Done: now the voters are n1, n2, n3{risk}\n", tool.Out.Text);
     }
 
+    [Theory]
+    [InlineData("replace n1 n4", 3, "1 failure")]
+    [InlineData("replace N1 n4", 5, "2 failures")]
+    [InlineData("add n4", 3, "no more failures: the next one would stop the cluster")]
+    [InlineData("add n4", 4, "1 more failure")]
+    [InlineData("remove n1", 4, "1 failure")]
+    [InlineData("remove n2", 5, "no more failures: the next one would stop the cluster")]
+    public async Task While_a_voter_is_down_a_dry_run_states_the_tolerance_of_the_new_set(string change, int voters, string tolerance)
+    {
+        var cluster = CreateCluster(isVoterDown: true);
+        var running = cluster.Members[1];
+        cluster.Members =
+        [
+            .. cluster.Members,
+            .. Enumerable.Range(5, voters - 3).Select(number => running with { Name = $"n{number}" }),
+            running with { Name = "n4", IsJoined = true },
+        ];
+        await using var member = await FakeMember.StartAsync(cluster);
+        var words = change.Split(' ');
+        var result = new OperatorResult("key", OperatorOutcome.Done, $"would be done: {Outlook}") { IsDryRun = true };
+        member.Always($"POST members/{words[1].ToLowerInvariant()}/{words[0]}", Reply.Json(result, FailoverJson.Default.OperatorResult));
+        var (dryRun, prompt) = (new Tool(member), new Tool(member) { Answer = "n" });
+
+        Assert.Equal(0, await dryRun.RunAsync(["members", .. words, "--reason", "planned", "--dry-run"]));
+        Assert.Equal(1, await prompt.RunAsync(["members", .. words, "--reason", "planned"]));
+
+        var expected = $"now the voters are n1, n2, n3. Voter n1 is down. The new voter set tolerates {tolerance}.\n";
+        Assert.EndsWith(expected, dryRun.Out.Text, StringComparison.Ordinal);
+        Assert.Contains(expected, prompt.Error.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_list_shows_non_voting_members_and_whether_they_can_become_voters()
     {
