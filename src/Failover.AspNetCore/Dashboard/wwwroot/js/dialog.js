@@ -12,7 +12,6 @@ import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from '.
 
 const dialog = document.getElementById('dialog');
 let open = null;
-let opener = null;
 
 /** Opens the dialog of a command. */
 export async function ask(verb, subject, status) {
@@ -220,7 +219,6 @@ const closeRow = () => h('div', { class: 'actions end' }, h('button', { type: 'b
 /** Shows content in the dialog, replacing what it shows. */
 export function show(content) {
   open = null;
-  opener = dialog.open ? opener : document.activeElement;
   dialog.replaceChildren(...content.flat());
   if (!dialog.open) {
     dialog.showModal();
@@ -233,5 +231,4 @@ dialog.addEventListener('close', () => {
     return; // The event is queued, and the next dialog has opened meanwhile.
   }
   open = null;
-  opener?.isConnected ? opener.focus() : document.getElementById('main').focus({ preventScroll: true });
 });

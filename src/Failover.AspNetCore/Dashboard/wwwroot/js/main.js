@@ -7,6 +7,7 @@ import { chooseCommand, confirmCommand } from './bulk.js';
 import { Connection } from './connection.js';
 import { ask, explain, tellDialog, watchedElection } from './dialog.js';
 import { h, update } from './dom.js';
+import { keepFocus } from './focus.js';
 import { displayName } from './keys.js';
 import { Live } from './live.js';
 import { findMembers, memberTable } from './members.js';
@@ -288,6 +289,7 @@ window.addEventListener('hashchange', () => {
 });
 window.addEventListener('resize', () => status && draw());
 
+keepFocus();
 showView();
 audit.election = view.audit;
 setInterval(() => status && !document.hidden && drawMembers(), TICK_MS);
