@@ -149,6 +149,23 @@ public sealed class LessonAccessibilityTests(Chromium chromium) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_focus_stays_in_a_pager_that_reaches_its_end()
+    {
+        await OpenAsync("index.html");
+        await ShowAsync(_lesson.Last().Value!);
+        await Page.Locator("#tabs [data-view=results]").ClickAsync();
+        await Page.Locator("#earlier").PressAsync("Enter");
+        await Expect(Page.Locator("#later")).ToBeFocusedAsync();
+
+        await Page.Locator("#tabs [data-view=experiment]").ClickAsync();
+        await ShowAsync(_lesson["coordinator"]!);
+        await Page.Locator("#replay").PressAsync("Enter");
+        await Page.Locator("#phases button").Nth(1).PressAsync("Enter");
+        await Page.Locator("#back").PressAsync("Enter");
+        await Expect(Page.Locator("#step")).ToBeFocusedAsync();
+    }
+
+    [Fact]
     public async Task The_arrow_keys_reach_every_experiment_under_More()
     {
         Assert.SkipWhen(OperatingSystem.IsMacOS(), "On macOS, an arrow key opens the list instead of selecting an option.");

@@ -20,6 +20,15 @@ export function keepFocus(fallback, update) {
   if (focused.getClientRects().length === 0) fallback.focus({ preventScroll: true });
 }
 
+/** Disables the buttons of a pager at its ends. If that disables the focused one, the other gets the focus. */
+export function showPager(back, isFirst, forward, isLast) {
+  const focused = document.activeElement;
+  back.disabled = isFirst;
+  forward.disabled = isLast;
+  if (focused === back && isFirst) forward.focus();
+  if (focused === forward && isLast) back.focus();
+}
+
 /** Hides a running counter from screen readers. Each change is an event, and Orca drops announcements while many events are queued. */
 export function markTicking(element, isTicking) {
   if (element.ariaHidden !== String(isTicking)) element.ariaHidden = isTicking;

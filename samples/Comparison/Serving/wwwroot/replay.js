@@ -1,4 +1,5 @@
 // Replays a Raft election from the members' records. It plays slowly by itself, and the teacher can pause it and step through it.
+import { showPager } from './accessibility.js';
 import { drawCluster } from './cluster.js';
 import { currentView, openView } from './views.js';
 import { $, group, make, replace, say } from './words.js';
@@ -75,8 +76,7 @@ function show(number, isPlaying) {
   for (const button of $('replay-clusters').children) button.setAttribute('aria-current', button.value === shown.mode);
   $('cluster').parentElement.className = `scene ${shown.mode}`;
   say($('play'), isLast ? 'Play again' : timer === null ? 'Play' : 'Pause');
-  $('back').disabled = index === 0;
-  $('step').disabled = isLast;
+  showPager($('back'), index === 0, $('step'), isLast);
 }
 
 const toggle = () => index === shown.replay.frames.length - 1 ? show(0, true) : show(index, timer === null);

@@ -1,4 +1,5 @@
 // Describes the result of an experiment, and shows all results as a table.
+import { showPager } from './accessibility.js';
 import { $, count, group, make, replace, say, seconds } from './words.js';
 
 const PAGE_ROWS = 7;
@@ -47,8 +48,7 @@ export function showResults({ results, columns }) {
   replace($('results').tBodies[0], results.slice(start, end).map(result => rowOf(result, columns)));
   say($('range'), results.length ? `${start + 1}–${end} of ${results.length}` : 'No experiments yet');
   $('earlier').hidden = $('later').hidden = results.length <= PAGE_ROWS;
-  $('earlier').disabled = start === 0;
-  $('later').disabled = skipped === 0;
+  showPager($('earlier'), start === 0, $('later'), skipped === 0);
 }
 
 $('earlier').addEventListener('click', () => { skipped += PAGE_ROWS; });
