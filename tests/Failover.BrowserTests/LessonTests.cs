@@ -203,12 +203,15 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         await (vote == "wait"
             ? VoteUntilAsync(_ => vote, _page.Request.GetByText("The class waits"))
             : RejectCandidateAsync());
+        await Expect(_phones[0].Page.Locator("main")).Not.ToContainTextAsync(new Regex("Right|Wrong"));
 
         await _page.EndFaultAsync();
 
         await Expect(HasLeader).ToBeVisibleAsync();
         await _page.SettleAsync();
         await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(new Regex(verdict));
+        await Expect(_phones[0].Page.Locator("#outcomes article").Last).ToContainTextAsync(new Regex(verdict));
+        await CheckNarrowAsync(_phones[0], $"verdict-{fault}-phone");
         await CheckNarrowAsync(_projector, $"verdict-{fault}");
         await _page.Page.Locator("#report").ClickAsync();
         await _page.Page.GetByText("Assumptions and measurements").ClickAsync();

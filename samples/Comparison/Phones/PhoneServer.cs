@@ -28,7 +28,7 @@ internal static class PhoneServer
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "phone.html", "text/html; charset=utf-8");
         app.MapPageFile("/phone.css", "phone.css", "text/css; charset=utf-8");
-        app.MapScripts("phone", "predict", "stream", "words", "evidence", "accessibility");
+        app.MapScripts("phone", "predict", "stream", "words", "evidence", "accessibility", "guard", "warnings");
         app.MapPost("/join", (JoinRequest call, HttpContext context) =>
         {
             var (phone, error) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);

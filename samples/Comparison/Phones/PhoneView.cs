@@ -43,6 +43,7 @@ internal sealed class PhoneView
                 Tally = cluster is { Ballot: { } ballot, Request.SeenAt: var openedAt } ? classroom.Count(ballot, openedAt) : null,
                 snapshot.Columns[index].Rejections,
                 cluster.Last,
+                result?.Modes[index].Verdict,
                 WithoutLeaderSeconds = result?.Conclusion is null ? (double?)null : result.Modes[index].WithoutLeaderSeconds,
             }),
         };

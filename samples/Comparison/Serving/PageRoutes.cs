@@ -16,7 +16,7 @@ internal static class PageRoutes
         app.MapPageFile("/replay.css", "replay.css", "text/css; charset=utf-8");
         app.MapScripts(
             "page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence", "replay", "cluster",
-            "accessibility", "stream");
+            "accessibility", "stream", "guard");
         app.MapGet("/faults", () => LessonPath.All);
         app.MapGet("/phones.svg", () => stage is { Classroom: { } classroom, PhoneAddress: { } address }
             ? Results.Text(QrCode.Draw(address, classroom.Code), "image/svg+xml")

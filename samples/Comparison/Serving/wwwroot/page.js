@@ -2,6 +2,7 @@
 import { announce, keepFocus, markTicking } from './accessibility.js';
 import { loadControls, showControls } from './controls.js';
 import { questionOf, summaryOf } from './evidence.js';
+import { guardDecisions } from './guard.js';
 import { showLanes } from './lanes.js';
 import { faults, focusOf, showLesson } from './lesson.js';
 import { offerReplay } from './replay.js';
@@ -88,6 +89,7 @@ function showSnapshot() {
     showRequest(column, isSecret);
     showSeat(column);
   }
+  guardDecisions(snapshot.columns);
   if (snapshot.phones) showPhones(snapshot.phones);
   showState(isSecret);
   showLesson(snapshot, focus);

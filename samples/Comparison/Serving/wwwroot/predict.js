@@ -1,4 +1,5 @@
 // Lets a phone predict the next experiment, and afterwards shows its prediction beside the outcome.
+import { warn, withdrawWarning } from './warnings.js';
 import { $, group, guessNames, make, post, replace, say, seconds } from './words.js';
 
 function choicesOf({ mode, title }) {
@@ -30,10 +31,13 @@ function cardOf(lesson, own) {
   return group('article', '', make('p', title, 'asks'), make('h2', asks), ...content);
 }
 
+/** Returns the value of the button that the server has recorded for a group of choices. */
+const chosenOf = (lesson, own, index) => String(lesson.isYesOrNo ? own.isYes : own.columns[index].guess);
+
 /** Marks the chosen buttons in place, because a new card would lose the focus. */
 function markChoices(lesson, own) {
   $('prediction').querySelectorAll('.guess').forEach((choices, index) => {
-    const chosen = String(lesson.isYesOrNo ? own.isYes : own.columns[index].guess);
+    const chosen = chosenOf(lesson, own, index);
     for (const button of choices.elements) button.setAttribute('aria-pressed', button.value === chosen);
   });
 }
@@ -46,6 +50,10 @@ export function showPrediction(lesson, own, phone) {
     if (!target.matches('button')) return;
     const choice = lesson.isYesOrNo ? { isYes: target.value === 'true' } : { mode: target.name, guess: Number(target.value) };
     const { status, error } = await post('predict', { phone, key: lesson.key, ...choice });
-    if (error) say($('state'), status === 409 ? 'Your prediction was too late: the experiment has started.' : error);
+    const index = lesson.columns.findIndex(column => column.mode === target.name);
+    const isOver = now => !now.lesson.isOpen || now.lesson.key !== lesson.key || chosenOf(now.lesson, now.own, index) === target.value;
+    withdrawWarning(target.name);
+    if (status === 409) say($('state'), 'Your prediction was too late: the experiment has started.');
+    else if (error) warn(target.name, `Your prediction failed, so try again. ${error}`, isOver);
   };
 }
