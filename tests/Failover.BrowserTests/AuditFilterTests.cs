@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>The audit trail of a name that has no records, because they belong to its partitions or keys.</summary>
+/// <summary>The audit trail of a partition set or a group, which lacks the records of its partitions or keys.</summary>
 public sealed class AuditFilterTests(Chromium chromium)
 {
     [Fact]
@@ -27,9 +27,10 @@ public sealed class AuditFilterTests(Chromium chromium)
         await Expect(list).ToHaveTextAsync("There are no records.");
 
         await FilterAsync("orders");
-        await Expect(list).ToHaveTextAsync(
+        await Expect(list.Locator(".empty")).ToHaveTextAsync(
             "orders is a partition set, and records belong to single partitions. " +
             "Expand it under Elections, expand a partition, and click Audit trail.");
+        await Expect(list).ToContainTextAsync("partition set created");
         await cluster.View.CheckOnPhoneAsync("audit-set", fullPage: true);
 
         await page.Page.Locator("tbody.set[data-key='set:orders'] .disclosure").ClickAsync();
