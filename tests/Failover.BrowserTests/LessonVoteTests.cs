@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Decisions on the lesson's pages that come too early or fail. The page's clock advances only when a test advances it.</summary>
+/// <summary>Decisions on the lesson's pages, and what a phone shows afterwards. Only a test advances the page's clock.</summary>
 public sealed class LessonVoteTests(Chromium chromium) : IAsyncLifetime
 {
     private const int GuardMs = 1_000;
@@ -141,6 +141,21 @@ public sealed class LessonVoteTests(Chromium chromium) : IAsyncLifetime
         state["own"]!["isYes"] = true;
         await ShowAsync(state);
         await Expect(Warning).ToBeEmptyAsync();
+    }
+
+    [Fact]
+    public async Task A_phone_shows_the_verdict_of_each_cluster_after_a_surprise()
+    {
+        var state = _lesson["surprise"]!["phone"]!;
+        var columns = state["lesson"]!["columns"]!;
+        columns[0]!["verdict"] = new JsonObject { ["isRight"] = true, ["text"] = "Right: it had crashed" };
+        columns[1]!["verdict"] = new JsonObject { ["isRight"] = false, ["text"] = "Wrong: it had crashed" };
+        columns[1]!["last"]!["isReturn"] = true;
+
+        await OpenAsync("phone.html", state);
+
+        await Expect(Page.Locator("#outcomes article").First.Locator(".right")).ToHaveTextAsync("Right: it had crashed");
+        await Expect(Page.Locator("#outcomes article").Last.Locator(".against").First).ToHaveTextAsync("Wrong: it had crashed");
     }
 
     /// <summary>Opens a page with a state, and lets the first guard expire.</summary>
