@@ -10,6 +10,9 @@ internal sealed class Attempts
     private readonly Dictionary<ServerAddress, Attempt> _uncertain = [];
     private readonly Dictionary<ServerAddress, int> _withoutHttp = [];
 
+    /// <summary>Whether the request is a dry run, which has no effect even if its response is lost.</summary>
+    public bool IsDryRun { get; init; }
+
     /// <summary>Whether a member may have executed the request without confirming it.</summary>
     public bool MayHaveExecuted => _uncertain.Count > 0;
 
@@ -32,7 +35,7 @@ internal sealed class Attempts
     {
         var withoutHttp = _withoutHttp[attempt.Server] = attempt.IsWithoutHttp ? _withoutHttp.GetValueOrDefault(attempt.Server) + 1 : 0;
         WasReached |= attempt.WasReached && withoutHttp < MaxAttemptsWithoutHttp;
-        if (attempt.MayHaveExecuted)
+        if (attempt.MayHaveExecuted && !IsDryRun)
         {
             _uncertain.TryAdd(attempt.Server, attempt);
         }

@@ -121,8 +121,14 @@ internal sealed class ClusterClient : IDisposable
 
     /// <summary>Sends a command and returns the body of the 200 response.</summary>
     public async Task<T> ExecuteAsync<T>(string route, CommandBody body, string key, CancellationToken cancellationToken)
+        where T : class => (await ExecuteBatchAsync<T>(route, body, key, cancellationToken)).Body;
+
+    /// <summary>Like <see cref="ExecuteAsync{T}"/>, for a caller that must interpret the failures within a 200 response.</summary>
+    public async Task<BatchResponse<T>> ExecuteBatchAsync<T>(
+        string route, CommandBody body, string key, CancellationToken cancellationToken)
         where T : class
     {
+        var attempts = new Attempts { IsDryRun = body.DryRun };
         var json = JsonSerializer.Serialize(body, body.GetType(), ContractJson.Default);
         var response = await SendRoundRobinAsync(
             server =>
@@ -132,9 +138,15 @@ internal sealed class ClusterClient : IDisposable
                 request.Content = new CommandContent(json);
                 return request;
             },
+            attempts,
             key,
             cancellationToken);
-        return ResponseReader.Read<T>(response, key);
+        if (attempts.MayHaveExecuted && !response.IsDone && !ResponseReader.IsResultOfCommand(response))
+        {
+            throw ResponseReader.Unconfirmed(attempts, key, $"{response.Server} rejected the retry: {ResponseReader.Describe(response)}");
+        }
+
+        return new BatchResponse<T>(ResponseReader.Read<T>(response, key), attempts.MayHaveExecuted);
     }
 
     /// <summary>Opens the event stream at the current member. The caller disposes the response and handles HTTP errors.</summary>
@@ -162,10 +174,10 @@ internal sealed class ClusterClient : IDisposable
 
     private async Task<ServerResponse> SendRoundRobinAsync(
         Func<ServerAddress, HttpRequestMessage> create,
+        Attempts attempts,
         string key,
         CancellationToken cancellationToken)
     {
-        var attempts = new Attempts();
         var started = _clock.GetTimestamp();
         while (true)
         {

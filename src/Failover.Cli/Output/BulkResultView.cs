@@ -35,8 +35,11 @@ internal static class BulkResultView
         if (failed.Length > 0)
         {
             // A conflict needs only a new review, so any other failure determines the exit code.
-            var worst = failed.MaxBy(report => ExitCodeOf(report) switch { ExitCode.Unreachable => 2, ExitCode.Conflict => 0, _ => 1 })!;
-            throw new CliException(ExitCodeOf(worst), $"Not {verb}: {Words.Number(failed.Length)} of {CountText.Of(reports.Count, noun)}.")
+            var worst = failed.FirstOrDefault(IsUnconfirmed)
+                ?? failed.MaxBy(report => ExitCodeOf(report) switch { ExitCode.Unreachable => 2, ExitCode.Conflict => 0, _ => 1 })!;
+            var counts = failed.CountBy(report => IsUnconfirmed(report) ? "Unconfirmed" : $"Not {verb}")
+                .Select(count => $"{count.Key}: {Words.Number(count.Value)} of {CountText.Of(reports.Count, noun)}.");
+            throw new CliException(ExitCodeOf(worst), string.Join(' ', counts))
             {
                 Outcome = worst.Outcome,
                 Next = next,
@@ -67,6 +70,8 @@ internal static class BulkResultView
     }
 
     private static bool IsDone(ElectionReport report) => report.Outcome == OperatorOutcome.Done;
+
+    private static bool IsUnconfirmed(ElectionReport report) => report.Outcome == OperatorOutcome.Unknown;
 
     private static int ExitCodeOf(ElectionReport report) => report.Outcome is { } known ? ExitCode.Of(known) : ExitCode.Failed;
 }
