@@ -37,7 +37,8 @@ public sealed class ApprovedDrainTests(Chromium chromium)
             await page.ReasonAsync("a new kernel");
             await page.SendAsync();
             await Expect(page.Response).ToContainTextAsync(failure);
-            await Expect(page.Response.Locator("strong")).ToHaveTextAsync("The drain did not complete. Do not stop the member yet.");
+            await Expect(page.Response.Locator("strong"))
+                .ToHaveTextAsync("The drain did not complete, but may be partly done. Do not stop the member yet.");
             await page.Dialog.Locator("[data-close]").ClickAsync();
         }
 

@@ -57,8 +57,8 @@ public sealed class BulkTests(Chromium chromium)
         await fleet.OpenRequestsAsync();
         await using var view = await chromium.OpenAsync();
 
-        // The last two requests keep their real reason. Null stands for the response of an earlier release.
-        string?[] reasons = ["the replica <b>lags</b>", new string('x', 200), "fourth", "fifth", null];
+        // The last two requests keep their real reason.
+        string[] reasons = ["the replica <b>lags</b>", new string('x', 200), "fourth", "fifth", "sixth"];
         await view.Page.RouteAsync(url => url.Contains("/overview/selection", StringComparison.Ordinal), async route =>
         {
             var response = await route.FetchAsync();
@@ -81,7 +81,7 @@ public sealed class BulkTests(Chromium chromium)
             $"Approval needed for 2 requests: {fleet.Operations.Status.Elections[^1].Request!.Why}",
             $"Approval needed for 1 request: {reasons[0]}",
             $"Approval needed for 1 request: {reasons[1]}",
-            "… and 2 more reasons. Each election’s details show its reason.",
+            "… and 3 more reasons. Each election’s details show its reason.",
         ]);
         Assert.Equal(0, await page.Dialog.EvaluateAsync<int>("dialog => dialog.scrollWidth - dialog.clientWidth"));
 

@@ -195,7 +195,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
             ContentType = "application/problem+json",
             Body = $$"""{ "title": "Conflict", "status": 409, "detail": "{{target}} leads dispatcher now", "outcome": "Conflict" }""",
         }));
-        await page.SubmitRejectedAsync("The drill did not end as planned.", $"{target} leads dispatcher now");
+        await page.SubmitRejectedAsync("The drill did not end as planned, but may be partly done.", $"{target} leads dispatcher now");
         await Expect(page.Response).Not.ToContainTextAsync("Nothing was done");
     }
 

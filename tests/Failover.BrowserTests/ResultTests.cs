@@ -55,7 +55,7 @@ public sealed class ResultTests(Chromium chromium)
         await view.Page.Keyboard.PressAsync("Escape");
         await Expect(page.Dialog).ToBeHiddenAsync();
         await pause.FulfillAsync(new() { Status = 500 });
-        await Expect(problems).ToContainTextAsync("Pause: The command failed.");
+        await Expect(problems).ToContainTextAsync("Pause: The outcome is unknown.");
 
         await page.OpenDialogAsync("resign");
         await page.ReasonAsync("it is slow");
@@ -65,7 +65,7 @@ public sealed class ResultTests(Chromium chromium)
         await view.Page.Clock.FastForwardAsync(OperatorPage.ToastMs);
 
         await Expect(problems).ToHaveCountAsync(1);
-        await Expect(problems).ToContainTextAsync("Pause: The command failed.");
+        await Expect(problems).ToContainTextAsync("Pause: The outcome is unknown.");
         view.AssertNoFault();
     }
 
@@ -100,9 +100,9 @@ public sealed class ResultTests(Chromium chromium)
 
         // The result of a real attempt stays, because the command may have been executed.
         await (await SendAndHoldAsync(view.Page, "**/hand-over", page.SendAsync)).FulfillAsync(new() { Status = 500 });
-        await Expect(page.Response).ToContainTextAsync("The command failed.");
+        await Expect(page.Response).ToContainTextAsync("The outcome is unknown.");
         await page.ChooseAsync("Successor", "app-02");
-        await Expect(page.Response).ToContainTextAsync("The command failed.");
+        await Expect(page.Response).ToContainTextAsync("The outcome is unknown.");
         view.AssertNoFault();
     }
 

@@ -62,15 +62,6 @@ public sealed class VoterTests(Chromium chromium)
     private static void JoinOthers(TestCluster members, FailoverOptions options)
     {
         TolerantTimings.Apply(options);
-        if (!members.Names.Contains(options.Member!))
-        {
-            foreach (var voter in members.Names)
-            {
-                options.Join.Add(members.Network.AddressOf(voter).ToString()!);
-            }
-
-            options.Members.Clear();
-            options.ListenAddress = members.Network.AddressOf(options.Member!).ToString();
-        }
+        members.JoinUnlessVoter(options);
     }
 }

@@ -9,11 +9,12 @@ const SELECTION_TIMEOUT_MS = 15_000;
 
 /** What a member answered that is not what was asked for. `outcome` is its word, or null; `status` 0 means no answer. */
 export class ApiError extends Error {
-  constructor(status, detail, outcome = null, field = null) {
+  constructor(status, detail, outcome = null, field = null, term = 0) {
     super(detail);
     this.status = status;
     this.outcome = outcome;
     this.field = field;
+    this.term = term;
   }
 }
 
@@ -45,31 +46,14 @@ export const readPaused = async () => (await read('status?state=paused&history=0
 // With a name, `member` has the same meaning as in the CLI and the bulk endpoints.
 const parametersOf = query => new URLSearchParams(Object.entries({ ...query, name: query.name?.trim() || '*' }).filter(([, value]) => value));
 
-/**
- * Sends a command under a key of its own. Where no answer came, or it says that nobody knows, it is repeated once with the same key, which
- * takes effect at most once.
- */
-export async function act(path, body) {
+/** Makes one attempt of a command. Use `Outcome.send`, which retries it and keeps track of what it may have done. */
+export async function post(path, body, key) {
   const request = {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json', 'Accept': 'application/json', 'Idempotency-Key': newKey(), 'Failover-Wording': 'display' },
+    headers: { 'Content-Type': 'application/json', 'Accept': 'application/json', 'Idempotency-Key': key, 'Failover-Wording': 'display' },
     body: JSON.stringify(body),
   };
-  const timeout = body.expected || body.approve ? BULK_TIMEOUT_MS : ACT_PATIENCE_MS;
-  try {
-    return await answerOf(await ask(path, request, timeout));
-  } catch (error) {
-    if (!(error instanceof ApiError) || ![0, 503, 504].includes(error.status)) {
-      throw error;
-    }
-    await new Promise(resolve => setTimeout(resolve, 1000));
-    try {
-      return await answerOf(await ask(path, request, timeout));
-    } catch (retryError) {
-      // A 401 would be reported as "nothing was done", but the first attempt may have been executed.
-      throw retryError.status === 401 ? error : retryError;
-    }
-  }
+  return answerOf(await ask(path, request, body.expected || body.approve ? BULK_TIMEOUT_MS : ACT_PATIENCE_MS));
 }
 
 /** Deletes the cookie of the CLI's sign-in. */
@@ -112,10 +96,10 @@ async function answerOf(response) {
     throw new ApiError(response.ok ? 0 : response.status, `The response (status ${response.status}) is incomplete or did not come from the management API.`);
   }
   if (!response.ok) {
-    throw new ApiError(response.status, body?.detail ?? `status ${response.status}`, body?.outcome ?? null, body?.field ?? null);
+    throw new ApiError(response.status, body?.detail ?? `status ${response.status}`, body?.outcome ?? null, body?.field ?? null, body?.term ?? 0);
   }
   return body;
 }
 
 // randomUUID is for secure contexts only; a plain http address inside a network is none.
-const newKey = () => `page-${Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')}`;
+export const newKey = () => `page-${Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')}`;

@@ -1,43 +1,76 @@
 // Sends the balance command, and summarizes its report.
 
-import { act, ApiError } from './api.js';
+import { ApiError } from './api.js';
 import { displayName } from './keys.js';
+import { Verdict } from './outcome.js';
 import { count } from './words.js';
 
-const CONFLICT = 409;
+const PRECONDITION_FAILED = 412;
 
 const isDone = move => move.outcome === 'Done';
 
-/** Returns a result with a message, like other commands. A response covers one batch of handovers, so the request is repeated. */
-export async function balance(path, body) {
-  const moves = new Map();
+/**
+ * Returns a result with a message, like other commands. Unless the outcome is done, that is the first failed handover, or the result is
+ * null. A response covers one batch of handovers, so the request is repeated. An approval covers the whole plan.
+ */
+export async function balance(outcome, path, body) {
+  const failures = new Map();
   let report;
   do {
-    report = await act(path, body);
-    report.moves.forEach(move => moves.set(move.election, move));
-  } while (report.remaining > 0 && report.moves.some(isDone));
+    report = await outcome.send(path, body);
+    if (report === null) {
+      return null;
+    }
+    if (report.isDryRun || report.isAwaitingApproval) {
+      return describePlan(report);
+    }
+    if (body.expectedPlan && report.moves.length > 0 && report.moves.every(move => move.outcome === 'Stale')) {
+      outcome.reject(new ApiError(PRECONDITION_FAILED, report.moves[0].problem, 'Stale', 'expectedPlan'));
+      return null;
+    }
+    for (const move of report.moves) {
+      failures.set(move.election, outcome.record(move.election, { outcome: move.outcome, message: move.problem }).reason);
+    }
+    outcome.remaining = report.remaining;
+  } while (!body.approve && report.remaining > 0 && report.moves.some(isDone));
 
-  const all = [...moves.values()];
-  const skipped = report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`).join('')
-    + (report.skippedMembers ?? []).map(({ member, reason }) => ` Skipped member ${member}, because ${reason}.`).join('');
+  if (outcome.verdict !== Verdict.done) {
+    const [election, reason] = [...failures].find(([, found]) => found);
+    return { message: `The first failure was in ${displayName(election)}: ${reason}` };
+  }
+  return { message: `${describeMoves(outcome, report)}${skippedBy(report)}` };
+}
+
+function describeMoves(outcome, report) {
+  // A retry plans again, so its report lacks the handovers of the attempt before it.
+  if (!outcome.isCertain) {
+    return 'An attempt was not confirmed, so the number of handovers is unknown. No further handover would improve the balance.';
+  }
+  return outcome.doneCount > 0 ? `${count(outcome.doneCount, 'election')} handed over.` : describeNoMoves(report);
+}
+
+function describePlan(report) {
+  const { moves, plan } = report;
+  const skipped = skippedBy(report);
   const groups = report.groups.map(({ group, successors }) => ` Any key of ${group} may go to ${successors.join(', ')}.`).join('');
   const lapsed = report.lapsedApprovals.map(({ actor, reason }) => ` The approval of ${actor} has lapsed, because ${reason}.`).join('');
-  if (all.length === 0) {
-    const isHeld = report.leftOut.some(({ kind }) => kind === 'RequiresApproval');
-    return { plan: report.plan, message: `No handover ${isHeld ? 'that needs no approval ' : ''}would improve the balance.${skipped}` };
+  if (moves.length === 0) {
+    return { plan, message: `${describeNoMoves(report)}${skipped}` };
   }
   if (report.isAwaitingApproval) {
     const others = count(report.approvalsNeeded - report.approvedBy.length, 'more operator');
-    return { ...report, message: `${count(all.length, 'handover')} will start after approval by ${others}.${groups}${lapsed}${skipped}` };
+    return { ...report, message: `${count(moves.length, 'handover')} will start after approval by ${others}.${groups}${lapsed}${skipped}` };
   }
-  if (report.isDryRun) {
-    const targets = [...new Set(all.map(move => move.to))].sort().map(member => `${all.filter(move => move.to === member).length} to ${member}`);
-    return { plan: report.plan, message: `${count(all.length, 'election')} would be handed over: ${targets.join(', ')}.${groups}${skipped}` };
-  }
-  const failed = all.filter(move => !isDone(move));
-  const summary = `${count(all.length - failed.length, 'election')} handed over.`;
-  if (failed.length > 0) {
-    throw new ApiError(CONFLICT, `${summary} ${count(failed.length + report.remaining, 'handover')} did not complete; ${displayName(failed[0].election)}: ${failed[0].problem}`);
-  }
-  return { message: `${summary}${skipped}` };
+  const targets = [...new Set(moves.map(move => move.to))].sort().map(member => `${moves.filter(move => move.to === member).length} to ${member}`);
+  return { plan, message: `${count(moves.length, 'election')} would be handed over: ${targets.join(', ')}.${groups}${skipped}` };
 }
+
+const skips = (report, kind) => report.leftOut.some(exclusion => exclusion.kind === kind);
+
+const describeNoMoves = report => `No handover ${skips(report, 'RequiresApproval') ? 'that needs no approval ' : ''}would improve the balance.`;
+
+const skippedBy = report => [
+  ...report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`),
+  ...(report.skippedMembers ?? []).map(({ member, reason }) => ` Skipped member ${member}, because ${reason}.`),
+  skips(report, 'ChosenByOperator') ? ' To include leaders that an operator chose, run \'failover balance\' with --include-chosen.' : '',
+].join('');

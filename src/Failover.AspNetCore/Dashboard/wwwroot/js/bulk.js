@@ -1,19 +1,21 @@
 // Applies a command to many elections in one request. It names each election with the revision or term that the dialog listed.
 
 import { h, bdi, update } from './dom.js';
-import { act } from './api.js';
 import { commands, FINALITY, forbiddenPromotion, lastCandidate } from './commands.js';
-import { controlsOf, formButtons, headlineOf, onDryRunOutdated, show } from './dialog.js';
+import { controlsOf, formButtons, onDryRunOutdated, problemsOf, show, showResult } from './dialog.js';
 import { candidateChoice, choice, field, reason } from './fields.js';
 import { displayName } from './keys.js';
+import { Outcome, Verdict } from './outcome.js';
+import { leftByRelease } from './outlook.js';
 import { describePause, isPausedAgain, withPauses } from './pauses.js';
 import { mayOperate } from './permissions.js';
 import { policyFields, policyFrom, policyReview } from './policy.js';
 import { toast } from './toasts.js';
-import { count, figure, oneLine, outcomeOf, sentence } from './words.js';
+import { count, figure, oneLine, sentence } from './words.js';
 
 const PINNED = 'Each decision applies only to the revision listed here. A request that has changed since then is left open.';
 const MAX_REASONS = 3;
+const CHANGED = 'It has changed since it was listed.';
 
 const request = row => ({ request: row.request.number, revision: row.request.revision });
 const term = row => ({ term: row.term });
@@ -97,7 +99,7 @@ export function chooseCommand(title, rows, run) {
 
 /** Opens the dialog that lists the rows to which a command applies. `onSent` is called once the cluster has processed it. */
 export async function confirmCommand(verb, allRows, members = [], onSent = () => {}) {
-  const { title = commands[verb].go, noun = 'election', text, fields = () => [reason(true)] } = VERBS[verb];
+  const { title = commands[verb].go, noun = 'election', done, text, fields = () => [reason(true)] } = VERBS[verb];
   const rows = rowsFor(verb, verb === 'resume' ? await withPauses(allRows) : allRows);
   if (rows.length === 0) {
     toast('bad', 'Nothing was done', 'The elections have changed, or you may not operate them.');
@@ -107,9 +109,10 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
   const preview = commands[verb].isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
   const form = h('form', { autocomplete: 'off' }, fields(rows, members), h('div', { class: 'answer', role: 'status', 'aria-live': 'polite' }),
     formButtons(`${commands[verb].go} (${figure(rows.length)})`, commands[verb].kind ?? 'primary'));
+  const history = new Outcome(verb, { noun, done });
   form.addEventListener('submit', event => {
     event.preventDefault();
-    submit(verb, items, form, event.submitter, onSent);
+    submit({ verb, items, history }, form, event.submitter, onSent);
   });
   onDryRunOutdated(form, () => {
     update(form.querySelector('.answer'));
@@ -131,10 +134,10 @@ export async function confirmCommand(verb, allRows, members = [], onSent = () =>
   }
 }
 
-/** The policies' reasons for requiring approval, the most frequent first. A member of an earlier release reports none. */
+/** The policies' reasons for requiring approval, the most frequent first. */
 function reasonsOf(rows) {
   const counts = new Map();
-  for (const why of rows.map(row => row.request.why).filter(Boolean)) {
+  for (const why of rows.map(row => row.request.why)) {
     counts.set(why, (counts.get(why) ?? 0) + 1);
   }
   const shown = [...counts].sort(([, one], [, other]) => other - one).slice(0, MAX_REASONS);
@@ -159,28 +162,36 @@ const cautionOf = (verb, row) => {
   return text ? h('p', { class: 'caution' }, text) : null;
 };
 
-const send = (verb, items, body) =>
-  act(`bulk/${verb}`, { ...body, expected: items.map(({ row }) => ({ election: row.name, ...VERBS[verb].pin?.(row) })) });
+const send = (outcome, verb, items, body) =>
+  outcome.send(`bulk/${verb}`, { ...body, expected: items.map(({ row }) => ({ election: row.name, ...VERBS[verb].pin?.(row) })) });
 
 /** Resumes the elections whose pause is still the listed one, and reports the others as changed. */
-async function resumeListed(verb, items, body) {
-  const now = await withPauses(items.map(item => item.row));
+async function resumeListed(outcome, verb, items, body) {
+  let now;
+  try {
+    now = await withPauses(items.map(item => item.row));
+  } catch (error) {
+    outcome.reject(error);
+    return null;
+  }
   const changed = new Set(items.filter((item, index) => isPausedAgain(item.row, now[index])));
   const listed = items.filter(item => !changed.has(item));
-  const { results } = listed.length > 0 ? await send(verb, listed, body) : { results: [] };
-  return { results: [...results, ...[...changed].map(({ row }) => ({ election: row.name, outcome: 'Stale' }))] };
+  const response = listed.length > 0 ? await send(outcome, verb, listed, body) : { results: [] };
+  return response && { results: [...response.results, ...[...changed].map(({ row }) => ({ election: row.name, outcome: 'Stale' }))] };
 }
 
 // Only the cluster can tell whether a removal starts a new data format, and that warning must precede the confirmation.
 async function showPreview(verb, items, preview, confirm) {
   confirm.disabled = true;
-  const { results = [], message } = await send(verb, items, { dryRun: true, reason: 'preview' }).catch(error => error);
+  const body = { dryRun: true, reason: 'preview' };
+  const outcome = new Outcome(verb).begin(body);
+  const { results = [], message } = await send(outcome, verb, items, body) ?? outcome.error;
   update(preview, bdi(sentence(message ?? (results.find(result => result.outcome === 'Done') ?? results[0]).message)));
   confirm.disabled = false;
 }
 
-async function submit(verb, items, form, button, onSent) {
-  const { done, noun = 'election', body: bodyOf } = VERBS[verb];
+async function submit({ verb, items, history }, form, button, onSent) {
+  const { done, body: bodyOf } = VERBS[verb];
   const values = new FormData(form);
   const why = oneLine(values.get('reason'));
   const body = { ...bodyOf?.(values, items[0].row), ...(why ? { reason: why } : {}), dryRun: button?.value === 'try' };
@@ -192,39 +203,50 @@ async function submit(verb, items, form, button, onSent) {
   answer.className = 'answer';
   answer.textContent = body.dryRun ? 'Checking …' : 'Sending …';
 
-  let headline;
-  let problem;
-  let review = {};
+  const outcome = history.begin(body);
+  const response = pending.length > 0 ? await (verb === 'resume' ? resumeListed : send)(outcome, verb, pending, body) : { results: [] };
   let note = pending.length < open.length ? `${body.target} already leads ${figure(open.length - pending.length)} more.` : '';
-  try {
-    const response = pending.length > 0 ? await (verb === 'resume' ? resumeListed : send)(verb, pending, body) : { results: [] };
-    review = response;
-    const outcome = body.dryRun ? `would be ${done}` : done;
-    const accepted = showResults(pending, response.results, outcome);
-    headline = `${figure(accepted.length)} of ${count(pending.length, noun)} ${outcome}`;
-    problem = accepted.length < pending.length ? `${figure(pending.length - accepted.length)} failed.` : '';
-    if (!body.dryRun) {
-      accepted.forEach(item => { item.isDone = true; });
-      const waiting = verb === 'approve' ? accepted.length - countPromoted(accepted, response.results) : 0;
-      note = waiting > 0 ? `Still without a leader until another operator approves: ${figure(waiting)}.` : note;
-      onSent();
-    }
-  } catch (error) {
-    headline = (outcomeOf(error.outcome) ?? headlineOf(error.status)).slice(0, -1);
-    problem = sentence(error.message);
+  if (response === null) {
+    outcome.remaining = pending.length;
+    pending.forEach(item => update(item.result));
+  } else if (body.dryRun) {
+    showResults(outcome, pending, response.results, `would be ${done}`);
+  } else {
+    const accepted = showResults(outcome, pending, response.results, done);
+    accepted.forEach(item => { item.isDone = true; });
+    const waiting = verb === 'approve' ? accepted.length - countPromoted(accepted, response.results) : 0;
+    note = waiting > 0 ? `Still without a leader until another operator approves: ${figure(waiting)}.` : note;
+    onSent();
   }
 
+  const vacant = verb === 'resign' && !body.dryRun ? await findVacant(items) : [];
+  const isDone = outcome.verdict === Verdict.done;
   controls.forEach(other => { other.disabled = false; });
-  answer.className = problem ? 'answer bad' : 'answer';
-  update(answer, `${body.dryRun ? 'Nothing was changed. ' : ''}${headline}. `, bdi(`${problem} ${note}`.trim()), policyReview(review));
-  if (!body.dryRun && !problem && isShown()) {
-    dialog.close();
+  if (isDone && !body.dryRun) {
+    if (isShown()) {
+      dialog.close();
+    }
+    showResult(outcome.progress, response, vacant, note);
+    return;
   }
+
+  const { headline, detail } = isDone ? { headline: `${outcome.progress}.` } : outcome.describe();
+  const text = [detail, note, sentence(problemsOf(vacant))].filter(Boolean).join(' ');
+  const review = response ?? {};
+  answer.className = isDone ? 'answer' : 'answer bad';
+  update(answer, `${body.dryRun && response ? 'Nothing was changed. ' : ''}${headline} `, bdi(text), policyReview(review));
   if (isShown()) {
     button?.focus();
   } else if (!body.dryRun) {
-    toast(problem ? 'bad' : 'good', headline, `${problem} ${note}`.trim(), { more: policyReview(review), expires: !problem && !review.warnings?.length });
+    toast('bad', `${commands[verb].go}: ${headline}`, text, { more: policyReview(review) });
   }
+}
+
+/** Waits briefly for the successors of the leaders that have resigned, and returns the rows that have none. */
+async function findVacant(items) {
+  const released = items.filter(item => item.isDone).map(item => item.row);
+  const left = released.length > 0 ? await leftByRelease(released) : null;
+  return (left ?? []).filter(row => !row.leader);
 }
 
 /** An approval has promoted if its result has a later term than its row, which lacks the approvals given since it was listed. */
@@ -233,18 +255,20 @@ function countPromoted(items, results) {
   return items.filter(({ row }) => terms.get(row.name) > row.term).length;
 }
 
-/** Shows each result in its row, moves the failures to the top, and returns the items that succeeded. */
-function showResults(items, results, success) {
+/** Records each result and shows it in its row, moves the failures to the top, and returns the items that succeeded. */
+function showResults(outcome, items, results, success) {
   const byName = new Map(results.map(result => [result.election, result]));
   const accepted = [];
   for (const item of items.toReversed()) {
     // The removal of a partition set has one result. An election that the caller may not operate has none.
-    const { outcome, message } = byName.get(item.row.name) ?? byName.get(item.row.set) ?? { message: 'you may not operate this election' };
-    if (outcome === 'Done') {
+    const result = byName.get(item.row.name) ?? byName.get(item.row.set) ?? { message: 'you may not operate this election' };
+    const { verdict, reason: why } = outcome.record(item.row.name, result);
+    if (verdict === Verdict.done) {
       accepted.push(item);
       update(item.result, h('span', { class: 'current' }, `${success[0].toUpperCase()}${success.slice(1)}`));
     } else {
-      update(item.result, h('span', { class: 'vacant' }, bdi(outcome === 'Stale' ? 'It has changed since it was listed.' : sentence(message))));
+      const rejection = result.outcome === 'Stale' ? CHANGED : why;
+      update(item.result, h('span', { class: 'vacant' }, bdi(verdict === Verdict.unknown ? `Unknown. ${why}` : rejection)));
       item.result.closest('tbody').prepend(item.result.parentElement);
     }
   }

@@ -139,7 +139,7 @@ export const commands = {
     go: 'Remove', kind: 'bad',
   },
   'balance': {
-    route: 'balance', send: balance,
+    route: 'balance', send: balance, words: { noun: 'election', done: 'handed over' },
     title: ({ name }) => ['Balance ', bdi(name)],
     text: () => 'Distributes the leaderships evenly among the candidates. Each election has no leader during its handover.',
     isPreviewed: true,

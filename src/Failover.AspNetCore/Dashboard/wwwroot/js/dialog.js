@@ -1,14 +1,15 @@
 // The dialog in which a command is completed, tried and sent; and the one that explains.
 
 import { h, bdi, update } from './dom.js';
-import { act, read } from './api.js';
+import { read } from './api.js';
 import { candidateTable, markFormerCandidates } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
 import { displayName } from './keys.js';
-import { leftByDrain, leftByUndrain, leftVacant, outlook, stillLeads, successorNote } from './outlook.js';
+import { Outcome, Verdict } from './outcome.js';
+import { leftByDrain, leftByRelease, leftVacant, outlook, stillLeads, successorNote } from './outlook.js';
 import { policyReview } from './policy.js';
 import { toast } from './toasts.js';
-import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
+import { count, duration, oneLine, sentence } from './words.js';
 
 const dialog = document.getElementById('dialog');
 let open = null;
@@ -23,9 +24,10 @@ export async function ask(verb, subject, status) {
   const answer = h('div', { class: 'answer', role: 'status', 'aria-live': 'polite' });
   const preview = command.isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
   const form = h('form', { autocomplete: 'off' }, command.fields(subject, status, rows), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
+  const history = new Outcome(verb, command.words);
   form.addEventListener('submit', event => {
     event.preventDefault();
-    send({ verb, subject, rows }, form, answer, event.submitter);
+    send({ verb, subject, rows, history, preview }, form, answer, event.submitter);
   });
   onDryRunOutdated(form, () => update(answer));
   show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), (command.outlook ?? outlook)(released, verb === 'drain'), preview ?? [], form]);
@@ -38,7 +40,10 @@ export async function ask(verb, subject, status) {
   }
 }
 
-const execute = (verb, subject, body) => (commands[verb].send ?? act)(pathOf(verb, subject), body);
+function execute(outcome, verb, subject, body) {
+  const path = pathOf(verb, subject);
+  return commands[verb].send ? commands[verb].send(outcome, path, body) : outcome.send(path, body);
+}
 
 // Only the cluster can tell whether a removal starts a new data format, and that warning must precede the confirmation.
 async function showPreview(verb, subject, form, preview) {
@@ -46,12 +51,20 @@ async function showPreview(verb, subject, form, preview) {
   const confirm = form.querySelector('[value=go]');
   const turn = preview.turn = (preview.turn ?? 0) + 1;
   confirm.disabled = true;
-  const { message, plan } = await execute(verb, subject, body).catch(error => error);
+  const outcome = new Outcome(verb).begin(body);
+  const { message, plan } = await execute(outcome, verb, subject, body) ?? outcome.error;
   if (turn === preview.turn) {
     form.reviewedPlan = plan;
+    preview.hidden = false;
     update(preview, bdi(sentence(message)));
     confirm.disabled = false;
   }
+}
+
+/** Hides a plan that has been replaced, and ignores one that is still being read. */
+function withdrawPreview(preview) {
+  preview.turn++;
+  preview.hidden = true;
 }
 
 /** The buttons of a command's form. Enter submits with the first submit button, so it performs a dry run. */
@@ -83,7 +96,7 @@ export function tellDialog(status) {
   }
 }
 
-async function send({ verb, subject, rows }, form, answer, button) {
+async function send({ verb, subject, rows, history, preview }, form, answer, button) {
   const isTrial = button?.value === 'try';
   const values = new FormData(form);
   const reason = oneLine(values.get('reason') ?? '');
@@ -94,42 +107,48 @@ async function send({ verb, subject, rows }, form, answer, button) {
   const isShown = () => dialog.open && form.isConnected;
   answer.className = 'answer';
   answer.textContent = isTrial ? 'Checking …' : 'Sending …';
-  try {
-    // An approval applies only to the plan that the last dry run showed.
-    const isReviewed = body.approve && !isTrial && form.reviewedPlan;
-    // A leader may have been drained since the dialog was opened, and afterwards its rows no longer show what the undrain releases.
-    const affected = verb === 'undrain' && !isTrial ? await commands.undrain.releases(subject).catch(() => rows) : rows;
-    const result = await execute(verb, subject, isReviewed ? { ...body, expectedPlan: form.reviewedPlan } : body);
-    if (isTrial) {
-      form.reviewedPlan = (result.handovers ?? result).plan;
-      update(answer, `Nothing was changed. ${sentence(result.message)}`, policyReview(result));
-    } else {
-      if (isShown()) {
-        dialog.close();
-      }
-      await (verb === 'drain' ? tellDrain(subject.name, result, rows)
-        : verb === 'undrain' ? tellUndrain(result, affected) : tell(verb, result, rows));
-    }
-  } catch (error) {
-    // An approved drain can fail after it has moved leaderships, so "Nothing was done" would be wrong.
-    const partial = verb === 'drain' && body.approve && error.outcome === 'Conflict' ? 'The drain did not complete. Do not stop the member yet.' : null;
-    const headline = partial ?? (verb === 'drill' ? drillOutcomeOf(error.outcome) : null) ?? outcomeOf(error.outcome) ?? headlineOf(error.status);
-    answer.className = 'answer bad';
-    update(answer, h('strong', null, headline), ' ', bdi(sentence(error.message)), error.outcome === 'Conflict' ? commands[verb].advice?.(subject) : null);
-    if (!isShown()) {
-      toast('bad', `${commands[verb].go}: ${headline}`, sentence(error.message));
-    }
-  } finally {
-    controls.forEach(other => { other.disabled = false; });
+
+  // An approval applies only to the plan that the last dry run showed.
+  const isReviewed = body.approve && !isTrial && form.reviewedPlan;
+  // A leader may have been drained since the dialog was opened, and afterwards its rows no longer show what the undrain releases.
+  const affected = verb === 'undrain' && !isTrial ? await commands.undrain.releases(subject).catch(() => rows) : rows;
+  const outcome = history.begin(body);
+  const result = await execute(outcome, verb, subject, isReviewed ? { ...body, expectedPlan: form.reviewedPlan } : body);
+  const isDone = outcome.verdict === Verdict.done;
+  controls.forEach(other => { other.disabled = false; });
+  if (verb === 'balance' && (isDone || !isTrial)) {
+    withdrawPreview(preview);
+  }
+  if (isDone && !isTrial) {
     if (isShown()) {
-      button?.focus(); // It lost the focus when it was disabled.
+      dialog.close();
     }
+    await (verb === 'drain' ? tellDrain(subject.name, result, rows)
+      : verb === 'undrain' ? tellUndrain(result, affected) : tell(verb, result, rows));
+    return;
+  }
+
+  if (isDone) {
+    form.reviewedPlan = (result.handovers ?? result).plan;
+    update(answer, `Nothing was changed. ${sentence(result.message)}`, policyReview(result));
+  } else {
+    const { headline, detail } = outcome.describe();
+    const nextStep = outcome.error?.field === 'expectedPlan' ? 'Repeat the dry run to review the current plan.' : null;
+    const text = [detail, result?.message, nextStep].filter(Boolean).join(' ');
+    answer.className = 'answer bad';
+    update(answer, h('strong', null, headline), ' ', bdi(text), outcome.error?.outcome === 'Conflict' ? commands[verb].advice?.(subject) : null);
+    if (!isShown()) {
+      toast('bad', `${commands[verb].go}: ${headline}`, text);
+    }
+  }
+  if (isShown()) {
+    button?.focus(); // It lost the focus when it was disabled.
   }
 }
 
 async function tell(verb, result, [released]) {
   const detail = sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result);
-  showResult(verb, result, released?.leader ? await leftVacant(released) : [], detail);
+  showResult(doneOf(verb, result), result, released?.leader ? await leftVacant(released) : [], detail);
 }
 
 /** An operator stops the host after a green result, so it requires that the member leads nothing. */
@@ -144,51 +163,46 @@ async function tellDrain(member, result, before) {
   // The message of a plain drain describes the state after the release. That of an approved one reports its handovers.
   const detail = led.length === 0 ? [sentence(result.message)]
     : ['Do not stop it yet.', isPending(result) ? null : successorNote(led), result.handovers ? sentence(result.message) : null];
-  showResult('drain', result, left, detail.filter(Boolean).join(' '));
+  showResult(doneOf('drain', result), result, left, detail.filter(Boolean).join(' '));
 }
 
 async function tellUndrain(result, released) {
-  const left = released.length > 0 ? await leftByUndrain(released) : [];
+  const left = released.length > 0 ? await leftByRelease(released) : [];
   if (left === null) {
     toast('bad', `${doneOf('undrain', result)}, but the released elections could not be read`, 'Check that they have a leader.');
     return;
   }
-  showResult('undrain', result, left, [sentence(result.message), successorNote(left.filter(row => row.leader))].filter(Boolean).join(' '));
+  showResult(doneOf('undrain', result), result, left, [sentence(result.message), successorNote(left.filter(row => row.leader))].filter(Boolean).join(' '));
 }
 
 const isPending = result => (result.handovers ?? result).isAwaitingApproval;
 
 const doneOf = (verb, result) => `${commands[verb].go}: ${isPending(result) ? 'your approval is recorded' : 'done'}`;
 
-/** The result of a command is green only if it has `left` no election vacant or with its old leader. */
-function showResult(verb, result, left, detail) {
+/** Names the elections that a command has `left` vacant or with their old leader. Empty if there are none. */
+export function problemsOf(left) {
   const [led, vacant] = [left.filter(row => row.leader), left.filter(row => !row.leader)];
-  const problems = [
+  return [
     led.length > 0 ? stillLeads(led) : null,
     vacant.length === 1 ? `${displayName(vacant[0].name)} has no leader` : null,
     vacant.length > 1 ? `${count(vacant.length, 'election')} have no leader` : null,
   ].filter(Boolean).join(', and ');
-  const requested = vacant.filter(row => row.request && !row.isPaused);
+}
+
+/** The result of a command is green only if it has `left` no election vacant or with its old leader. */
+export function showResult(headline, result, left, detail) {
+  const problems = problemsOf(left);
+  const requested = left.filter(row => !row.leader && row.request && !row.isPaused);
   const actions = requested.length > 1
     ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests' }, 'Show the requests')]
     : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${displayName(name)}`));
 
   // The toast would outlast the problem, which the page shows for as long as it lasts.
-  toast(problems ? 'bad' : 'good', `${doneOf(verb, result)}${problems ? `, but ${problems}` : ''}`, detail,
+  toast(problems ? 'bad' : 'good', `${headline}${problems ? `, but ${problems}` : ''}`, detail,
     { actions, more: policyReview(result), expires: !result.warnings?.length });
 }
 
 const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');
-
-export const headlineOf = status => {
-  switch (status) {
-    case 0: return 'There was no response. The command may have been executed; check the audit trail.';
-    case 400: return 'The command is invalid. Nothing was done.';
-    case 401: return 'You are not signed in. Nothing was done.';
-    case 403: return 'You are not authorized to do this. Nothing was done.';
-    default: return 'The command failed.';
-  }
-};
 
 /** Asks the coordinator why an election is as it is, and shows it. */
 export async function explain(name) {

@@ -200,6 +200,12 @@ const shownElections = () => status.rows.map(row => row.election).filter(Boolean
 // Without a search text, `set` spares reading the other elections.
 const readFiltered = (set = '') => readSelection({ name: view.name || set, member: view.member, state: view.state });
 
+// A checked election may have left the chosen state or member since, but its name still matches.
+async function readChecked() {
+  selection.refresh(await readSelection({ name: view.name }));
+  return [...selection.values()];
+}
+
 // What an element with `data-do` does; the argument is its `data-name`.
 const ACTIONS = {
   'toggle': name => {
@@ -218,7 +224,11 @@ const ACTIONS = {
   'select-page': (_, box) => selection.choose(shownElections().filter(row => mayOperate(row.name)), box.checked),
   'select-none': () => selection.clear(),
   'commands': async () => {
-    const rows = selection.size > 0 ? [...selection.values()] : await readFiltered();
+    const rows = selection.size > 0 ? await readChecked() : await readFiltered();
+    if (rows.length === 0) {
+      toast('bad', 'The elections have changed', 'Review their current state, then try again.', { expires: true });
+      return;
+    }
     openMenu(count(rows.length, 'election'), rows, () => selection.clear());
   },
   'set-commands': async name => openMenu(name, (await readFiltered(name)).filter(row => row.set === name)),

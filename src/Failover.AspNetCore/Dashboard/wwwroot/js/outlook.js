@@ -101,7 +101,7 @@ export const undrainOutlook = released => [...new Set(released.map(row => row.le
 });
 
 /** Returns the released rows that have no successor yet, or null if they cannot be read. */
-export function leftByUndrain(released) {
+export function leftByRelease(released) {
   const terms = new Map(released.map(row => [row.name, row.term]));
   return poll(async () => (await rowsOfAll(released.map(row => row.leader))).filter(row => terms.get(row.name) === row.term));
 }

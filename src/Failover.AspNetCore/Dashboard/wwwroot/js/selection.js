@@ -20,10 +20,28 @@ export class Selection extends Map {
   follow({ rows }) {
     for (const { election } of rows.filter(row => this.has(row.election?.name))) {
       const { request } = this.get(election.name);
-      this.choose([election], !request || (election.request?.number === request.number && election.request.revision === request.revision));
+      this.choose([election], !request || isSameRevision(request, election.request));
+    }
+  }
+
+  /**
+   * Takes the current state from `rows`, because `follow` misses a row that a filter or another page hides. Deselects an election that
+   * is gone, or whose request has been replaced.
+   */
+  refresh(rows) {
+    const current = new Map(rows.map(row => [row.name, row]));
+    for (const [name, { request }] of this) {
+      const row = current.get(name);
+      if (!row || (request && row.request && !isSameRevision(request, row.request))) {
+        this.delete(name);
+      } else {
+        this.set(name, row);
+      }
     }
   }
 }
+
+const isSameRevision = (request, other) => request.number === other?.number && request.revision === other.revision;
 
 /** The bar above the table. */
 export const selectionBar = (selection, { selected, outage }, isFiltered) => [

@@ -20,22 +20,6 @@ const reachability = {
   Silent: 'does not respond',
 };
 
-const outcomes = {
-  Invalid: 'The command is invalid. Nothing was done.',
-  NotFound: 'It no longer exists. Nothing was done.',
-  Conflict: 'The command conflicts with the current state. Nothing was done.',
-  NotEligible: 'That member cannot be promoted. Nothing was done.',
-  Stale: 'The state has changed since it was displayed. Nothing was done. Review it, then try again.',
-  Unavailable: 'No coordinator with a majority could be reached. Nothing was done.',
-  Unknown: 'The command timed out and may have been executed. Check the audit trail before you retry.',
-};
-
-// The way there may be done when the way back is refused.
-const drillOutcomes = {
-  Conflict: 'The drill did not end as planned.',
-  NotEligible: 'The drill did not end as planned.',
-};
-
 const policies = {
   'automatic': 'promotes the best candidate without approval',
   'operator-approved': 'requires an operator’s approval',
@@ -53,8 +37,6 @@ const sayings = { Escalate: 'be escalated', Withdraw: 'be withdrawn', Promote: '
 /** What a request will do when its time is over. */
 export const timeoutActionOf = action => sayings[action] ?? String(action).toLowerCase();
 export const reachabilityOf = word => reachability[word] ?? String(word);
-export const drillOutcomeOf = outcome => drillOutcomes[outcome] ?? null;
-export const outcomeOf = word => outcomes[word];
 export const policyOf = name => policies[name] ?? 'a custom policy';
 
 /** A number with thousands separators. */
