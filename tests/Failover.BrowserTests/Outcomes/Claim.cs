@@ -13,6 +13,7 @@ internal sealed partial record Claim(int Least, int Most)
     {
         if (NothingDone().IsMatch(text))
         {
+            Assert.DoesNotMatch(Unknown(), text);
             return new Claim(0, 0);
         }
 
