@@ -41,12 +41,6 @@ public sealed class VoterTests(Chromium chromium)
 
         await members.CrashAsync("n3");
         await Expect(view.Page.Locator("body")).ToContainTextAsync("Voter n3 is down.");
-        await page.OpenDialogAsync("move-member", "n3");
-        await page.Dialog.GetByLabel("Address", new() { Exact = true }).FillAsync("n3.example:7101");
-        await page.ReasonAsync("new network");
-        await page.SubmitAsync("Move", "voters are n1, n2, n3. Voter n3 is down. No more voters may fail");
-        await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
-
         await page.OpenDialogAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
         await page.DryRunAsync(
@@ -61,6 +55,12 @@ public sealed class VoterTests(Chromium chromium)
             "Would be done: the voters are n1, n2, and neither may fail; now the voters are n1, n2, n3. " +
             "Voter n3 is down. The new voter set tolerates no failures: the next one would stop the cluster.");
         await view.Page.Keyboard.PressAsync("Escape");
+
+        await page.OpenDialogAsync("move-member", "n3");
+        await page.Dialog.GetByLabel("Address", new() { Exact = true }).FillAsync("n3.example:7101");
+        await page.ReasonAsync("new network");
+        await page.SubmitAsync("Move", "voters are n1, n2, n3. Voter n3 is down. No more voters may fail");
+        await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
 
         await page.OpenDialogAsync("replace-member", "n3");
         await page.ChooseAsync("New voter", "n4");
