@@ -58,15 +58,22 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
         }
 
         var gapBack = await operations.FindGapAsync(Election, back.Term, cancellationToken).ConfigureAwait(false);
-        return gapThere is { } gap && gapBack is { } second
-            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken)
-                .ConfigureAwait(false)
-            : new OperatorResult(
+        var handedOver = $"{Election} was handed over from {from} to {to} and back";
+        if (gapThere is not { } gap || gapBack is not { } second)
+        {
+            return new OperatorResult(
                 By.Key,
                 OperatorOutcome.Done,
-                $"{Election} was handed over from {from} to {to} and back; the gaps were not measured because the coordinator changed",
+                $"{handedOver}; the gaps were not measured because the coordinator changed",
                 Election,
                 back.Term);
+        }
+
+        var record = new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By);
+        var recorded = await operations.ExecuteAsync(record, cancellationToken).ConfigureAwait(false);
+        return recorded.Outcome == OperatorOutcome.Unavailable
+            ? recorded with { Outcome = OperatorOutcome.Unknown, Message = $"{handedOver}, but no coordinator has recorded the drill" }
+            : recorded;
     }
 
     /// <summary>The coordinator dry-runs the first handover. The local state shows whether the current leader could lead again.</summary>
