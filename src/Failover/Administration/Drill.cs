@@ -53,6 +53,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
             {
                 Key = By.Key,
                 Outcome = outcome,
+                Term = Math.Max(back.Term, there.Term),
                 Message = $"{to} leads {Election} now; the return handover failed: {back.Message}",
             };
         }

@@ -70,6 +70,39 @@ public sealed class OutcomeTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task A_drill_that_is_rejected_before_it_begins_has_done_nothing()
+    {
+        chromium.Require();
+        await using var cluster = new SmallCluster(failover => failover.AddElection("mail"));
+        await cluster.StartAsync(["mail"], "web2");
+        var page = await cluster.OpenAsync(chromium);
+        await page.OpenDialogAsync("drill");
+        await cluster.ExecuteAsync(new OperatorCommand.HandOverLeadership("mail", null, By("bob")));
+
+        await page.SendAsync();
+
+        await Expect(page.Response).ToContainTextAsync("The state has changed since it was displayed. Nothing was done.");
+        Assert.Equal(2, cluster.Operations.FindElection("mail")!.Term);
+    }
+
+    [Fact]
+    public async Task A_balance_that_has_done_nothing_still_shows_its_plan()
+    {
+        chromium.Require();
+        await using var cluster = await StartAsync(PromotionPolicy.AutomaticName);
+        var page = await cluster.OpenAsync(chromium);
+        await OpenBulkAsync(page, "balance", "Balance 6 elections");
+        var plan = page.Dialog.GetByText("4 elections would be handed over");
+        await Expect(plan).ToBeVisibleAsync();
+        await page.Page.RouteAsync("**/balance", FaultyConnection.FailAsUnavailableAsync);
+
+        await page.SendAsync();
+
+        await Expect(page.Response).ToContainTextAsync("Nothing was done.");
+        await Expect(plan).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task A_bulk_resignation_reports_its_vacancies()
     {
         chromium.Require();

@@ -115,7 +115,8 @@ async function send({ verb, subject, rows, history, preview }, form, answer, but
   const result = await execute(outcome, verb, subject, isReviewed ? { ...body, expectedPlan: form.reviewedPlan } : body);
   const isDone = outcome.verdict === Verdict.done;
   controls.forEach(other => { other.disabled = false; });
-  if (verb === 'balance' && (isDone || !isTrial)) {
+  const isPlanCurrent = isTrial ? !isDone : outcome.verdict === Verdict.notDone && outcome.error?.field !== 'expectedPlan';
+  if (verb === 'balance' && !isPlanCurrent) {
     withdrawPreview(preview);
   }
   if (isDone && !isTrial) {

@@ -42,7 +42,7 @@ export class Outcome {
   /** The verdict for each election that has a result, if the command covers several. */
   #steps = new Map();
 
-  /** The failure of the first request that may have had an effect. */
+  /** The failure of the first request without a known result, or else of the latest one that stopped halfway. */
   #unconfirmed = null;
 
   /** The failure that ended this submission. */
@@ -60,7 +60,9 @@ export class Outcome {
   /** Begins a submission, and returns the outcome to send it with. A dry run has its own, because it changes nothing. */
   begin(body) {
     const outcome = body.dryRun ? new Outcome(this.#verb, this.#words) : this;
-    outcome.#unconfirmed = outcome.isCertain ? null : EARLIER_ATTEMPT;
+    if (!outcome.isCertain && !outcome.#isUnfinished()) {
+      outcome.#unconfirmed = EARLIER_ATTEMPT;
+    }
     outcome.#steps = new Map([...outcome.#steps].filter(([, verdict]) => verdict === Verdict.done));
     outcome.#body = body;
     outcome.#error = null;
@@ -151,8 +153,8 @@ export class Outcome {
       return await post(path, body, key);
     } catch (error) {
       this.#error = error;
-      if (this.#mayHaveExecuted(error)) {
-        this.#unconfirmed ??= error;
+      if (this.#mayHaveExecuted(error) && (this.#unconfirmed === null || this.#isUnfinished())) {
+        this.#unconfirmed = error;
       }
       return null;
     }
@@ -171,13 +173,9 @@ export class Outcome {
         return true;
       case 'Unavailable':
         return this.#hasSeveralSteps();
-      case 'Conflict':
-      case 'NotEligible':
-      case 'Stale':
-        return this.#mayHaveBegun(failure);
       default:
         // Only a member's 503 has no effect, and it has an outcome. A proxy may send one after it has forwarded the request.
-        return failure.status === 0 || failure.status >= 500;
+        return failure.status === 0 || failure.status >= 500 || this.#mayHaveBegun(failure);
     }
   }
 
@@ -188,21 +186,27 @@ export class Outcome {
 
   /** Whether a rejection may have come after the leader had released the leadership. */
   #mayHaveBegun({ outcome, term }) {
-    switch (outcome) {
-      case 'Conflict':
-        // A handover that has begun fails with its term, which the report of a balance omits.
-        return this.#hasSeveralSteps() || this.#verb === 'balance' || (this.#verb !== 'approve' && term > 0);
-      case 'NotEligible':
-        return this.#hasSeveralSteps();
-      case 'Stale':
-        return this.#verb === 'drill';
-      default:
-        return false;
+    if (!['Conflict', 'NotEligible', 'Stale'].includes(outcome)) {
+      return false;
     }
+    if (this.#verb === 'drill') {
+      // Once the leadership has moved, a drill fails with a term.
+      return term > 0;
+    }
+    if (this.#body.approve) {
+      return outcome !== 'Stale';
+    }
+    // A handover that has begun fails with its term, which the report of a balance omits.
+    return outcome === 'Conflict' && (this.#verb === 'balance' || (this.#verb !== 'approve' && term > 0));
+  }
+
+  /** Whether the command is known to have failed, but may have had an effect before that. */
+  #isUnfinished() {
+    return this.#unconfirmed !== null && this.#mayHaveBegun(this.#unconfirmed);
   }
 
   #unknownHeadline() {
-    const isUnfinished = this.#unconfirmed !== null && this.#mayHaveBegun(this.#unconfirmed);
+    const isUnfinished = this.#isUnfinished();
     const unknown = `The outcome is unknown. The command may have been executed; ${CHECK_FIRST}`;
     if (this.#verb === 'drain') {
       return `${isUnfinished ? 'The drain did not complete, but may be partly done.' : unknown} Do not stop the member yet.`;
