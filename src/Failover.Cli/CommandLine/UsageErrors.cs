@@ -44,15 +44,15 @@ internal static class UsageErrors
             return $"Unknown option {KeyText.Hide(name)}.{AdviseOnOption(parse.CommandResult, name)}";
         }
 
-        typed = HideValue(typed);
+        var shown = HideValue(typed);
         if (command is CliCommand { Subcommands.Count: 0 })
         {
-            return $"Unexpected argument: {typed}.{AdviseOnArgument(parse, typed)}";
+            return $"Unexpected argument: {shown}.{(shown == typed ? AdviseOnArgument(parse, typed) : "")}";
         }
 
         var words = command.Subcommands.Where(child => !child.Hidden).Select(child => child.Name).ToArray();
         var match = typed is "version" or "help" && command is RootCommand ? $"--{typed}" : Spelling.FindClosest(typed, words);
-        return $"Unknown command '{typed}'.{Suggest(match) ?? $" Available commands: {string.Join(", ", words)}."}";
+        return $"Unknown command '{shown}'.{Suggest(match) ?? $" Available commands: {string.Join(", ", words)}."}";
     }
 
     /// <summary>Returns an unexpected word for a message, without the value of a setting such as <c>Operators:anna=TOKEN</c>.</summary>

@@ -191,6 +191,7 @@ public sealed class SecretTextTests : ProcessTests
     [InlineData("run|jobs|--tokn=SECRET|--|sh", "Unknown option --tokn. Did you mean --token?")]
     [InlineData("run|jobs|Operators:admin=SECRET|--|sh", "Unexpected argument: Operators:admin=…")]
     [InlineData("status|--tokn=SECRET", "Unknown option --tokn. Did you mean --token?")]
+    [InlineData("status|token=SECRET", "Unexpected argument: token=…")]
     [InlineData("status|--tokn:SECRET", "Unknown option --tokn.")]
     [InlineData("status|--tokn|SECRET", "Unknown option --tokn.")]
     [InlineData("explain|--tokn=SECRET", "Unknown option --tokn.")]
