@@ -35,10 +35,14 @@ public sealed class ApprovedDrainTests(Chromium chromium)
             await page.OpenDialogAsync("drain", Fleet.BillingLeader);
             await page.Dialog.GetByLabel("Also approve the handovers").CheckAsync();
             await page.ReasonAsync("a new kernel");
-            await page.SendAsync();
-            await Expect(page.Response).ToContainTextAsync(failure);
-            await Expect(page.Response.Locator("strong"))
-                .ToHaveTextAsync("The drain did not complete, but may be partly done. Do not stop the member yet.");
+            for (var press = 1; press <= 2; press++)
+            {
+                await page.SendAsync();
+                await Expect(page.Response).ToContainTextAsync(failure);
+                await Expect(page.Response.Locator("strong"))
+                    .ToHaveTextAsync("The drain did not complete, but may be partly done. Do not stop the member yet.");
+            }
+
             await page.Dialog.Locator("[data-close]").ClickAsync();
         }
 

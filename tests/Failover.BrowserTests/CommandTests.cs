@@ -193,7 +193,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         {
             Status = 409,
             ContentType = "application/problem+json",
-            Body = $$"""{ "title": "Conflict", "status": 409, "detail": "{{target}} leads dispatcher now", "outcome": "Conflict" }""",
+            Body = $$"""{ "title": "Conflict", "status": 409, "detail": "{{target}} leads dispatcher now", "outcome": "Conflict", "term": {{term + 3}} }""",
         }));
         await page.SubmitRejectedAsync("The drill did not end as planned, but may be partly done.", $"{target} leads dispatcher now");
         await Expect(page.Response).Not.ToContainTextAsync("Nothing was done");

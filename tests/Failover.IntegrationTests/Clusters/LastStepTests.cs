@@ -40,6 +40,18 @@ public sealed class LastStepTests : IAsyncLifetime
         Assert.Equal(3, leader.Operations().FindElection(Election)!.Term);
     }
 
+    /// <summary>For the dashboard, that term distinguishes it from a drill that never began.</summary>
+    [Fact]
+    public async Task A_drill_whose_return_is_rejected_fails_with_the_new_term()
+    {
+        var leader = await _cluster.WaitForLeaderAsync(Election);
+        var drill = new OperatorCommand.HandOverLeadership(Election, null, Note with { Key = "rejected" });
+
+        var result = await leader.Operations().DrillAsync(drill, Token);
+
+        Assert.Equal((OperatorOutcome.NotEligible, 2), (result.Outcome, result.Term));
+    }
+
     [Fact]
     public async Task An_approved_drain_that_fails_after_its_handovers_has_an_unknown_outcome()
     {
@@ -52,7 +64,7 @@ public sealed class LastStepTests : IAsyncLifetime
         Assert.NotEqual(leader.Name, (await _cluster.WaitForLeaderAsync(Election, afterTerm: 1)).Name);
     }
 
-    /// <summary>Responds to the last step of both commands as a member without a coordinator does.</summary>
+    /// <summary>Fails the last step of a drill or a drain.</summary>
 #pragma warning disable CA1852 // DispatchProxy derives from it.
     private class FailingDriver : DispatchProxy
 #pragma warning restore CA1852
@@ -68,13 +80,15 @@ public sealed class LastStepTests : IAsyncLifetime
 
         protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
         {
-            if (args is [OperatorCommand.RecordDrill or OperatorCommand.DrainMember { DryRun: false }, _])
+            return args switch
             {
-                var result = new OperatorResult(Note.Key, OperatorOutcome.Unavailable, "nothing was done");
-                return Task.FromResult(new CommandReply(result, WasSent: false));
-            }
+                [OperatorCommand.RecordDrill or OperatorCommand.DrainMember { DryRun: false }, _] => FailAsync(OperatorOutcome.Unavailable),
+                [OperatorCommand.HandOverLeadership { By.Key: "rejected.back" }, _] => FailAsync(OperatorOutcome.NotEligible),
+                _ => targetMethod!.Invoke(_driver, BindingFlags.DoNotWrapExceptions, null, args, null),
+            };
 
-            return targetMethod!.Invoke(_driver, BindingFlags.DoNotWrapExceptions, null, args, null);
+            static Task<CommandReply> FailAsync(OperatorOutcome outcome) =>
+                Task.FromResult(new CommandReply(new OperatorResult(Note.Key, outcome, "nothing was done"), WasSent: false));
         }
     }
 }
