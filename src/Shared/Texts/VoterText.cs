@@ -7,6 +7,9 @@ internal static class VoterText
     private static readonly TextTemplate InnerTolerance = new("*, and @ of @ may fail; ~", "{0}; {3}");
     private static readonly TextTemplate FinalTolerance = new("*, and @ of @ may fail", "{0}");
 
+    /// <summary>The tolerance of two voters is always true, but another set's can follow it.</summary>
+    private static readonly TextTemplate TwoVoters = new("*, and neither may fail; ~", "{0}, and neither may fail; {1}");
+
     /// <summary>
     /// Rewords the result of a membership change. Its recorded text states how many voters may fail if all are up, so the current risk
     /// replaces that number while one is down.
@@ -62,5 +65,8 @@ internal static class VoterText
     }
 
     private static string WithoutTolerance(string text) =>
-        InnerTolerance.Apply(text, WithoutTolerance) ?? FinalTolerance.Apply(text, WithoutTolerance) ?? text;
+        InnerTolerance.Apply(text, WithoutTolerance)
+        ?? TwoVoters.Apply(text, WithoutTolerance)
+        ?? FinalTolerance.Apply(text, WithoutTolerance)
+        ?? text;
 }
