@@ -100,7 +100,7 @@ public sealed class ValidationTests
 
     [Fact]
     public void A_member_list_without_this_member_is_rejected() => Assert.Equal(
-        ["Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. To run an additional member, set its ListenAddress and DataDirectory, and then run 'failover members add'."],
+        ["Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. For a non-voting member, set Join instead of Members. For an additional voter, set its ListenAddress and DataDirectory, and then run 'failover members add'."],
         OptionsTester.Errors(("Member", "n9"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
@@ -207,7 +207,7 @@ public sealed class ValidationTests
             "Failover:Witness = 'maybe': must be true or false.",
             "Failover:ClusterId = 'my cluster': a cluster's id must be 1 to 100 letters (a-z, A-Z), digits, '-', '_' or '.'.",
             "Failover:Members:n2 = '127.0.0.1': must be host:port, for example '10.0.0.1:7000' or 'node1.example.org:7000'.",
-            "Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. To run an additional member, set its ListenAddress and DataDirectory, and then run 'failover members add'.",
+            "Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. For a non-voting member, set Join instead of Members. For an additional voter, set its ListenAddress and DataDirectory, and then run 'failover members add'.",
             "Failover:RequestTimeout = 60 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
             "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 180 ms.",
         ],
