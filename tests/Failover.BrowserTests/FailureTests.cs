@@ -103,11 +103,14 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
                 ? route.AbortAsync()
                 : route.FulfillAsync(new() { Response = await route.FetchAsync(new() { Url = member + path }) }));
         });
-        await view.Page.RunAndWaitForResponseAsync(() => view.GoAsync(proxy), "**/openapi.json");
+        await view.GoAsync(proxy);
 
         isDown = true;
 
         await Expect(view.Role(AriaRole.Link, "Go to n2")).ToHaveAttributeAsync("href", $"{_cluster.Address("n2")}/failover/");
+
+        // That document would add half to the size of the page.
+        Assert.DoesNotContain(view.Requested, url => url.EndsWith("/openapi.json", StringComparison.Ordinal));
         view.AssertNoFault();
     }
 

@@ -19,6 +19,9 @@ internal sealed class OverviewRoutes(ManagementApi api)
     /// <summary>Lets the page notice a sign-in in another tab without polling the permissions, which are expensive to evaluate.</summary>
     private const string CallerHeader = "Failover-Caller";
 
+    /// <summary>The page's path as this member receives it. A proxy may publish the page at a path that the other members lack.</summary>
+    private const string PathHeader = "Failover-Path";
+
     private const int DefaultLines = 25;
 
     public IEnumerable<FailoverRoute> All() =>
@@ -66,6 +69,12 @@ internal sealed class OverviewRoutes(ManagementApi api)
         },
     ];
 
+    private static string PagePathOf(HttpRequest request)
+    {
+        var path = request.PathBase.Add(request.Path).ToUriComponent().TrimEnd('/');
+        return path[..(path.LastIndexOf('/') + 1)];
+    }
+
     private async Task SendOverviewAsync(HttpContext context, Caller caller)
     {
         var query = OverviewQuery.Read(context.Request);
@@ -77,6 +86,7 @@ internal sealed class OverviewRoutes(ManagementApi api)
         ResponseWriter.SetOutage(response, api.Operations.Outage);
         response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
         response.Headers[CallerHeader] = Uri.EscapeDataString(caller.Actor ?? "");
+        response.Headers[PathHeader] = PagePathOf(context.Request);
         response.Headers.ETag = tag.ToString();
 
         // A proxy that compresses the response makes the tag weak.

@@ -2,6 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Failover.AspNetCore.Tests.Events;
 using Failover.AspNetCore.Tests.Support;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Tests.Queries;
 
@@ -195,6 +197,23 @@ public sealed class OverviewTests : IAsyncLifetime
 
         Assert.Equal((HttpStatusCode.NotModified, HttpStatusCode.OK), (unchanged.StatusCode, changed.StatusCode));
         Assert.Equal("700", Assert.Single(unchanged.Headers.GetValues("Failover-Lease-Remaining-Ms")));
+    }
+
+    [Theory]
+    [InlineData("", "/failover/overview?name=a/b", "/failover/")]
+    [InlineData("", "/failover/overview/", "/failover/")]
+    [InlineData("/my café", "/failover/overview", "/my%20caf%C3%A9/failover/")]
+    public async Task The_overview_reports_the_path_of_the_dashboard(string pathBase, string request, string expected)
+    {
+        await using var host = await OperatorHost.StartAsync(routes: app => app.Use((context, next) =>
+        {
+            context.Request.PathBase = new PathString(pathBase);
+            return next(context);
+        }));
+
+        using var response = await host.GetAsync(request);
+
+        Assert.Equal(expected, Assert.Single(response.Headers.GetValues("Failover-Path")));
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 // Whether the page is current: the connection line, the notice and the tab's title.
 
 import { h, bdi, update } from './dom.js';
-import { findOwnPath, otherPages } from './move.js';
+import { otherPages } from './move.js';
 import { titleOf } from './totals.js';
 import { sentence } from './words.js';
 
@@ -27,7 +27,6 @@ export class Connection {
   status(status) {
     this.#isLost = false;
     this.#status = status;
-    findOwnPath(status);
     this.#show();
   }
 
