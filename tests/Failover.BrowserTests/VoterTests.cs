@@ -28,7 +28,8 @@ public sealed class VoterTests(Chromium chromium)
         await page.OpenDialogAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
         await page.DryRunAsync(
-            "Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail; now the voters are n1, n2, n3, and 1 of 3 may fail; " +
+            "Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail; " +
+            "before the change, the voters are n1, n2, n3, and 1 of 3 may fail; " +
             $"n4 is recorded at {members.Network.AddressOf("n4")}.");
         await page.SubmitAsync("Add voter", "voters are n1, n2, n3, n4, and 1 of 4 may fail");
         await Expect(page.Member("n4")).Not.ToContainTextAsync("Non-voting");
@@ -44,7 +45,7 @@ public sealed class VoterTests(Chromium chromium)
         await page.OpenDialogAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
         await page.DryRunAsync(
-            "Would be done: the voters are n1, n2, n3, n4; now the voters are n1, n2, n3; " +
+            "Would be done: the voters are n1, n2, n3, n4; before the change, the voters are n1, n2, n3; " +
             $"n4 is recorded at {members.Network.AddressOf("n4")}. " +
             "Voter n3 is down. The new voter set tolerates no more failures: the next one would stop the cluster.");
         await view.Page.Keyboard.PressAsync("Escape");
@@ -52,7 +53,7 @@ public sealed class VoterTests(Chromium chromium)
         await page.OpenDialogAsync("remove-member", "n3");
         await page.ReasonAsync("disk failure");
         await page.DryRunAsync(
-            "Would be done: the voters are n1, n2, and neither may fail; now the voters are n1, n2, n3. " +
+            "Would be done: the voters are n1, n2, and neither may fail; before the change, the voters are n1, n2, n3. " +
             "Voter n3 is down. The new voter set tolerates no failures: the next one would stop the cluster.");
         await view.Page.Keyboard.PressAsync("Escape");
 
@@ -66,7 +67,8 @@ public sealed class VoterTests(Chromium chromium)
         await page.ChooseAsync("New voter", "n4");
         await page.ReasonAsync("disk failure");
         await page.DryRunAsync(
-            $"Would be done: the voters are n1, n2, n4; now the voters are n1, n2, n3; n4 is recorded at {members.Network.AddressOf("n4")}. " +
+            "Would be done: the voters are n1, n2, n4; before the change, the voters are n1, n2, n3; " +
+            $"n4 is recorded at {members.Network.AddressOf("n4")}. " +
             "Voter n3 is down. The new voter set tolerates 1 failure.");
         await view.CheckOnPhoneAsync("replace-dry-run");
         await page.SubmitAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");

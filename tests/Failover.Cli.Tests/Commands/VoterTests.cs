@@ -4,7 +4,7 @@ namespace Failover.Cli.Tests.Commands;
 public sealed class VoterTests
 {
     private const string Outlook =
-        "the voters are n1, n2, n3, n4, and 1 of 4 may fail; now the voters are n1, n2, n3, and 1 of 3 may fail";
+        "the voters are n1, n2, n3, n4, and 1 of 4 may fail; before the change, the voters are n1, n2, n3, and 1 of 3 may fail";
 
     [Theory]
     [InlineData("y", 0, 2)]
@@ -112,7 +112,7 @@ public sealed class VoterTests
         Assert.Equal(0, await dryRun.RunAsync(["members", .. words, "--reason", "planned", "--dry-run"]));
         Assert.Equal(1, await prompt.RunAsync(["members", .. words, "--reason", "planned"]));
 
-        var expected = $"now the voters are n1, n2, n3. Voter n1 is down. The new voter set tolerates {tolerance}.\n";
+        var expected = $"before the change, the voters are n1, n2, n3. Voter n1 is down. The new voter set tolerates {tolerance}.\n";
         Assert.EndsWith(expected, dryRun.Out.Text, StringComparison.Ordinal);
         Assert.Contains(expected, prompt.Error.Text, StringComparison.Ordinal);
     }
