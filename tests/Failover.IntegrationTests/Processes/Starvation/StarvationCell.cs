@@ -23,6 +23,9 @@ internal sealed record StarvationCell(string Name, StarvedRole Starved, Disturba
     /// <summary>False if the documented cost applies, but the shared election keeps its leader.</summary>
     public bool NeedsSuccessor { get; init; } = true;
 
+    /// <summary>Whether the outcome depends on free cores, so that no other cluster may start during the cell.</summary>
+    public bool NeedsFreeCores { get; init; }
+
     /// <summary>Whether the cell belongs to the default test run.</summary>
     public bool IsDefault { get; init; }
 

@@ -83,6 +83,7 @@ internal static class StarvationMatrix
             Voters = 5,
             RoundTrip = TimeSpan.FromMilliseconds(50),
             Lease = 1.5 * LongLease,
+            NeedsFreeCores = true,
             NeedsSuccessor = false,
         },
         new("two of five voters, crash", StarvedRole.CoordinatorAndFollower, Disturbance.LeaderCrashes, StarvationCost.Coordinator)

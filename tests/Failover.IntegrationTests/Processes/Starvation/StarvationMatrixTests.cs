@@ -64,8 +64,7 @@ public sealed class StarvationMatrixTests
         await using var run = new CellRun(cell);
         try
         {
-            await StartAsync(run, starting);
-            var outcome = await run.ObserveAsync();
+            var outcome = await StartAndObserveAsync(cell, run, starting);
             var delay = run.SuccessorDelay is { } after ? $" ({after.TotalSeconds:F1} s)" : "";
             TestContext.Current.TestOutputHelper?.WriteLine($"{cell.Name}: {outcome}{delay}");
             return outcome == cell.Expected ? null : $"expected [{cell.Expected}], but observed [{outcome}]\n{run.Describe()}";
@@ -77,16 +76,22 @@ public sealed class StarvationMatrixTests
     }
 
     /// <summary>Clusters start one at a time, because the JIT needs every core.</summary>
-    private static async Task StartAsync(CellRun run, SemaphoreSlim starting)
+    private static async Task<StarvationOutcome> StartAndObserveAsync(StarvationCell cell, CellRun run, SemaphoreSlim starting)
     {
         await starting.WaitAsync(TestContext.Current.CancellationToken);
         try
         {
             await run.StartAsync();
+            if (cell.NeedsFreeCores)
+            {
+                return await run.ObserveAsync();
+            }
         }
         finally
         {
             starting.Release();
         }
+
+        return await run.ObserveAsync();
     }
 }
