@@ -5,12 +5,18 @@ using Failover.Testing;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>Three replicas at default timings join and leave a large group at once. The test requires an otherwise idle machine.</summary>
+/// <summary>Three replicas join and leave a large group at once. The test requires an otherwise idle machine.</summary>
 [Collection<MemberProcesses>]
 public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 {
     private static readonly string[] Replicas = ["n1", "n2", "n3"];
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly string[] DefaultTimings = [];
+
+    /// <summary>The manual's timings for up to 50,000 elections, whose GC pauses can end the default lease on a slow CPU.</summary>
+    private static readonly string[] LongerTimings =
+        ["--Failover:LeaseDuration=00:00:10", "--Failover:ElectionTimeoutLower=00:00:01", "--Failover:ElectionTimeoutUpper=00:00:02"];
 
     /// <summary>Restores the runtime's default, which the collection raises for short-lived processes.</summary>
     private static readonly ProcessSurroundings Optimizing =
@@ -24,19 +30,20 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
     private volatile int _elections;
 
     [IdleFact]
-    public Task Voters_join_and_leave_10000_keys_without_losing_a_lease() => RunAsync(10_000, voters: Replicas);
+    public Task Voters_join_and_leave_10000_keys_without_losing_a_lease() => RunAsync(10_000, voters: Replicas, DefaultTimings);
 
     [IdleFact]
-    public Task Voters_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: Replicas);
+    public Task Voters_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: Replicas, LongerTimings);
 
     [IdleFact]
-    public Task Non_voting_members_join_and_leave_49000_keys_without_losing_a_lease() => RunAsync(49_000, voters: ["voter"]);
+    public Task Non_voting_members_join_and_leave_49000_keys_without_losing_a_lease() =>
+        RunAsync(49_000, voters: ["voter"], DefaultTimings);
 
     [IdleFact]
     public async Task A_coordinator_change_during_a_SetAsync_of_49000_keys_costs_no_lease()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signal that suspends a process.");
-        await StartAsync(voters: Replicas, useSetAsync: true);
+        await StartAsync(voters: Replicas, LongerTimings, useSetAsync: true);
         var lostAtStart = CountLost();
 
         await Task.WhenAll(SetKeysAsync(49_000), ReplaceCoordinatorAsync(servedKeys: 40_000));
@@ -59,7 +66,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
         _directory.Dispose();
     }
 
-    private async Task StartAsync(string[] voters, bool useSetAsync)
+    private async Task StartAsync(string[] voters, string[] timings, bool useSetAsync)
     {
         foreach (var voter in voters)
         {
@@ -68,7 +75,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 
         foreach (var member in voters.Union(Replicas))
         {
-            Start(member, useSetAsync);
+            Start(member, timings, useSetAsync);
         }
 
         await Eventually.TrueAsync(() => _reports.Values.Count(report => report.Began > report.Lost) == _members.Count, Describe);
@@ -77,9 +84,9 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
         await Task.Delay(TimeSpan.FromSeconds(4), TimeProvider.System, TestContext.Current.CancellationToken);
     }
 
-    private async Task RunAsync(int keys, string[] voters)
+    private async Task RunAsync(int keys, string[] voters, string[] timings)
     {
-        await StartAsync(voters, useSetAsync: false);
+        await StartAsync(voters, timings, useSetAsync: false);
         var lostAtStart = CountLost();
 
         await SetKeysAsync(keys);
@@ -145,7 +152,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
 
     private string Describe() => string.Join('\n', [.. _reports.Select(report => $"{report.Key}: {report.Value}"), .. _log.Take(50)]);
 
-    private void Start(string name, bool useSetAsync)
+    private void Start(string name, string[] timings, bool useSetAsync)
     {
         string[] role = _voters.ContainsKey(name)
             ?
@@ -165,6 +172,7 @@ public sealed class KeyBurstTests(ITestOutputHelper output) : IAsyncDisposable
                 "--Failover:WarmUp=true",
                 $"--Failover:Member={name}",
                 .. role,
+                .. timings,
             ],
             line => Read(name, line),
             Optimizing);
