@@ -54,9 +54,9 @@ internal sealed class CannedServer : IAsyncDisposable
                 await RespondAsync(client);
             }
         }
-        catch (OperationCanceledException)
+        catch (Exception error) when (_stopping.IsCancellationRequested && error is OperationCanceledException or SocketException)
         {
-            // The server is stopping.
+            // The server is stopping. An accept that is cancelled as it starts throws a SocketException.
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using Failover.Testing;
 using Failover.Transport;
@@ -97,5 +98,38 @@ public sealed class PortDisposalTests
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
         Assert.Null(outbound.CloseReason);
         await cluster.Log.WaitForAsync(3001, "listener failed");
+    }
+
+    [Fact]
+    public async Task An_accept_that_the_disposal_aborts_is_no_listener_failure()
+    {
+        await using var cluster = new PortCluster();
+        var port = new ClusterPort(cluster.OptionsOf("a"), new AbortingNetwork(), cluster.Epochs["a"], TimeProvider.System, cluster.Log);
+        await port.StartAsync(Cancellation);
+
+        await port.DisposeAsync();
+
+        Assert.False(port.ListenerFailed.IsCompleted);
+        Assert.DoesNotContain(cluster.Log.Entries, entry => entry.Id == 3001);
+    }
+
+    /// <summary>Reports a cancellation as a socket does if it arrives while the accept is starting.</summary>
+    private sealed class AbortingNetwork : IClusterNetwork, IConnectionListener
+    {
+        public EndPoint EndPoint { get; } = new IPEndPoint(IPAddress.Loopback, 1);
+
+        public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            throw new SocketException((int)SocketError.NetworkUnreachable);
+
+        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => new(this);
+
+        public async ValueTask<Connection?> AcceptAsync(CancellationToken cancellationToken = default)
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw new SocketException((int)SocketError.OperationAborted);
+        }
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }
 }

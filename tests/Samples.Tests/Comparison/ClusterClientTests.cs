@@ -24,8 +24,11 @@ public sealed class ClusterClientTests
         // Without a timeout, only the response can end the call.
         Assert.Null(await ReadStatusAsync(listener, Timeout.InfiniteTimeSpan));
 
+        Assert.False(serving.IsCompleted);
         await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving);
+
+        // An accept that is cancelled as it starts throws a SocketException.
+        Assert.True(await Record.ExceptionAsync(() => serving) is OperationCanceledException or SocketException);
     }
 
     [Fact]
