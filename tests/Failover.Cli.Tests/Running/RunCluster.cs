@@ -149,8 +149,7 @@ internal sealed class RunCluster : IAsyncDisposable
     {
         foreach (var process in _processes)
         {
-            // On Windows, the wrapper's job object ends its descendants. Walking the tree can throw under Wine while a process exits.
-            process.Kill(entireProcessTree: !OperatingSystem.IsWindows());
+            ToolProcess.KillWrapper(process);
             await process.WaitForExitAsync().WaitAsync(HangTimeout);
             process.Dispose();
         }

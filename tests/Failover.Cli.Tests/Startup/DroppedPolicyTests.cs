@@ -88,7 +88,7 @@ public sealed class DroppedPolicyTests : ProcessTests
         }
         finally
         {
-            wrapper.Kill(entireProcessTree: true);
+            ToolProcess.KillWrapper(wrapper);
             await wrapper.WaitForExitAsync(TestContext.Current.CancellationToken);
         }
     }

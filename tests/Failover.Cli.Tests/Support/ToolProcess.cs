@@ -49,6 +49,10 @@ internal static class ToolProcess
         return Process.Start(start)!;
     }
 
+    /// <summary>Kills <c>failover run</c> and its descendants.</summary>
+    /// <remarks>On Windows, the wrapper's job object ends them. Walking the tree can throw under Wine while a process exits.</remarks>
+    public static void KillWrapper(Process wrapper) => wrapper.Kill(entireProcessTree: !OperatingSystem.IsWindows());
+
     /// <summary>Runs the CLI. Returns its exit code, and its standard output followed by its standard error.</summary>
     public static async Task<(int ExitCode, string Output)> RunAsync(string[] arguments, params (string Name, string Value)[] variables)
     {
