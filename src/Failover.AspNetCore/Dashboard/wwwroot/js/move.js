@@ -4,11 +4,11 @@
 /** The other members' pages, those first that probably answer: with a session, the coordinator before the others. */
 export function otherPages(status, view) {
   const self = status.members.find(member => member.name === status.member);
-  const below = pathBelow(baseOf(self?.address), status.path);
+  const below = member => pathBelow([self?.address, member.address], status.path);
   return status.members
     .filter(member => member.name !== status.member && baseOf(member.address))
     .sort((a, b) => weight(b, status) - weight(a, status) || (a.name < b.name ? -1 : 1))
-    .map(member => ({ name: member.name, url: pageOf(baseOf(member.address), below, view) }));
+    .map(member => ({ name: member.name, url: pageOf(baseOf(member.address), below(member), view) }));
 }
 
 const weight = (member, status) => (member.session ? 2 : 0) + (member.name === status.coordinator ? 1 : 0);
@@ -24,10 +24,12 @@ function baseOf(address) {
   }
 }
 
-/** The page's path below its member's address: the same at the others. */
-function pathBelow(base, ownPath) {
-  const start = base ? base.pathname.replace(/\/$/, '') : '';
-  return ownPath.startsWith(`${start}/`) ? ownPath.slice(start.length) : ownPath;
+/** The page's path below the first address that contains it. The member's own address is unknown while it has no session. */
+function pathBelow(addresses, ownPath) {
+  const start = addresses
+    .map(address => baseOf(address)?.pathname.replace(/\/$/, ''))
+    .find(path => path && ownPath.startsWith(`${path}/`));
+  return ownPath.slice(start?.length ?? 0);
 }
 
 function pageOf(base, below, view) {
