@@ -49,6 +49,40 @@ public sealed class FocusTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task The_focus_follows_a_member_whose_row_moves()
+    {
+        chromium.Require();
+        await using var cluster = new SmallCluster(failover => failover.AddElection(Name));
+        await cluster.StartAsync([Name], "w1", "w2", "w3");
+        var page = await cluster.OpenAsync(chromium);
+
+        await page.Member("w2").Locator("[data-act=drain]").PressAsync("Enter");
+        await page.ReasonAsync("maintenance");
+        await page.Dialog.Locator("button[value=go]").PressAsync("Enter");
+
+        await Expect(page.Dialog).ToBeHiddenAsync();
+        await Expect(page.Member("w2").Locator("[data-act=undrain]")).ToBeFocusedAsync();
+    }
+
+    [Fact]
+    public async Task After_a_click_the_focus_moves_to_no_other_command()
+    {
+        chromium.Require();
+        await using var cluster = new SmallCluster(failover => failover.AddElection(Name));
+        await cluster.StartAsync([Name], "w1", "w2", "w3");
+        var page = await cluster.OpenAsync(chromium);
+
+        await page.Member("w2").Locator("[data-act=drain]").ClickAsync();
+        await page.ReasonAsync("maintenance");
+        await page.Dialog.Locator("button[value=go]").ClickAsync();
+        await Expect(page.Dialog).ToBeHiddenAsync();
+        await Expect(page.Member("w2")).ToContainTextAsync("Drained");
+
+        // Space would press a focused button instead of scrolling.
+        await Expect(page.Page.Locator("button:focus")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
     public async Task The_focus_stays_in_a_pager_that_reaches_its_end()
     {
         chromium.Require();
