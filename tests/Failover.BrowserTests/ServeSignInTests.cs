@@ -197,7 +197,10 @@ public sealed class ServeSignInTests(Chromium chromium, ServedVoter voter) : ICl
 
         await SignOutButton(view.Page).ClickAsync();
 
-        await Expect(new OperatorPage(view).Toasts).ToContainTextAsync("You may still be signed in.");
+        await Expect(new OperatorPage(view).Toasts).ToContainTextAsync(
+            "The sign-out could not be confirmed. You may still be signed in.");
+        await Expect(view.Page.Locator("main")).ToBeHiddenAsync();
+        await view.CheckOnPhoneAsync("sign-out-not-confirmed");
     }
 
     private static ILocator Name(IPage page) => page.Locator("#user bdi");

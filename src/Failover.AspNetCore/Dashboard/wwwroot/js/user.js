@@ -29,9 +29,8 @@ async function findRemainingUser() {
   }
 }
 
-async function leave() {
+async function confirmSignOut() {
   try {
-    await signOut();
     const user = await findRemainingUser();
     if (user) {
       toast('bad', 'You may still be signed in.', `This browser also has a sign-in as ${user.actor} from another address of this host, `
@@ -40,6 +39,16 @@ async function leave() {
     }
     // The next person at this machine must not see the cluster's data.
     location.reload();
+  } catch (error) {
+    document.getElementById('main').hidden = true;
+    toast('bad', 'The sign-out could not be confirmed. You may still be signed in.', `${sentence(error.message)} Reload this page to check.`);
+  }
+}
+
+async function leave() {
+  try {
+    await signOut();
+    await confirmSignOut();
   } catch (error) {
     toast('bad', 'The sign-out failed. You may still be signed in.', sentence(error.message));
   }
