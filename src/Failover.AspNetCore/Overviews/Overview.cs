@@ -12,6 +12,9 @@ internal sealed record Overview
     [Description("The responding member.")]
     public required string Member { get; init; }
 
+    [Description("The dashboard's path on the responding member. A proxy may publish it at another one.")]
+    public required string DashboardPath { get; init; }
+
     public required string? Coordinator { get; init; }
 
     [Description("Whether the responding member has a valid lease. If not, the overview may be out of date.")]
@@ -72,7 +75,8 @@ internal sealed record Overview
     public required IReadOnlyList<MemberRow> Members { get; init; }
 
     /// <summary>Creates the overview of a status that has already been filtered for the caller.</summary>
-    public static Overview Of(ClusterStatus status, OverviewQuery query, DateTimeOffset now, CancellationToken cancellationToken)
+    public static Overview Of(
+        ClusterStatus status, OverviewQuery query, string dashboardPath, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var isOutage = status.Outage is not null;
         var drained = VacancySummary.DrainedMembers(status);
@@ -84,6 +88,7 @@ internal sealed record Overview
         {
             ClusterId = status.ClusterId,
             Member = status.Member,
+            DashboardPath = dashboardPath,
             Coordinator = status.Coordinator,
             HasSession = status.HasSession,
             Outage = status.Outage,

@@ -19,9 +19,6 @@ internal sealed class OverviewRoutes(ManagementApi api)
     /// <summary>Lets the page notice a sign-in in another tab without polling the permissions, which are expensive to evaluate.</summary>
     private const string CallerHeader = "Failover-Caller";
 
-    /// <summary>The page's path as this member receives it. A proxy may publish the page at a path that the other members lack.</summary>
-    private const string PathHeader = "Failover-Path";
-
     private const int DefaultLines = 25;
 
     public IEnumerable<FailoverRoute> All() =>
@@ -69,7 +66,7 @@ internal sealed class OverviewRoutes(ManagementApi api)
         },
     ];
 
-    private static string PagePathOf(HttpRequest request)
+    private static string DashboardPathOf(HttpRequest request)
     {
         var path = request.PathBase.Add(request.Path).ToUriComponent().TrimEnd('/');
         return path[..(path.LastIndexOf('/') + 1)];
@@ -79,14 +76,13 @@ internal sealed class OverviewRoutes(ManagementApi api)
     {
         var query = OverviewQuery.Read(context.Request);
         var status = await api.ViewFor(caller).StatusAsync();
-        var overview = Overview.Of(status, query, api.Clock.GetUtcNow(), context.RequestAborted);
+        var overview = Overview.Of(status, query, DashboardPathOf(context.Request), api.Clock.GetUtcNow(), context.RequestAborted);
         var body = JsonSerializer.SerializeToUtf8Bytes(overview, OverviewJson.Default.Overview);
         var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
         var response = context.Response;
         ResponseWriter.SetOutage(response, api.Operations.Outage);
         response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
         response.Headers[CallerHeader] = Uri.EscapeDataString(caller.Actor ?? "");
-        response.Headers[PathHeader] = PagePathOf(context.Request);
         response.Headers.ETag = tag.ToString();
 
         // A proxy that compresses the response makes the tag weak.

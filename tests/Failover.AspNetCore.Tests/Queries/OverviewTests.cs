@@ -213,7 +213,8 @@ public sealed class OverviewTests : IAsyncLifetime
 
         using var response = await host.GetAsync(request);
 
-        Assert.Equal(expected, Assert.Single(response.Headers.GetValues("Failover-Path")));
+        using var overview = JsonDocument.Parse(await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+        Assert.Equal(expected, overview.RootElement.GetProperty("dashboardPath").GetString());
     }
 
     [Fact]

@@ -34,8 +34,7 @@ export async function readOverview(query, last = null, timeout = READ_PATIENCE_M
   }
   const overview = await answerOf(response);
   const members = overview.members.map(({ status, ...row }) => ({ ...status, ...row }));
-  const path = response.headers.get('Failover-Path') ?? location.pathname;
-  return { ...overview, members, leaseRemainingMs, caller, path, tag: response.headers.get('ETag') };
+  return { ...overview, members, leaseRemainingMs, caller, tag: response.headers.get('ETag') };
 }
 
 /** Reads the rows of all elections that match a selector. */

@@ -4,7 +4,7 @@
 /** The other members' pages, those first that probably answer: with a session, the coordinator before the others. */
 export function otherPages(status, view) {
   const self = status.members.find(member => member.name === status.member);
-  const below = member => pathBelow([self?.address, member.address], status.path);
+  const below = member => pathBelow([self?.address, member.address], status.dashboardPath ?? location.pathname);
   return status.members
     .filter(member => member.name !== status.member && baseOf(member.address))
     .sort((a, b) => weight(b, status) - weight(a, status) || (a.name < b.name ? -1 : 1))
