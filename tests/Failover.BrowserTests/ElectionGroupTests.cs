@@ -145,6 +145,8 @@ public sealed class ElectionGroupTests(Chromium chromium)
             await Expect(page.Rows).ToHaveCountAsync(2);
         }
 
+        // The placeholder suggests no pattern, because a pattern matches only stored names, and "cus_Nffr*" would find nothing.
+        Assert.Equal("Name or key", await view.Page.Locator("#election-filter").GetAttributeAsync("placeholder"));
         await view.Page.Locator("#election-filter").FillAsync("cus_Nffr");
         await Expect(page.Rows).ToHaveCountAsync(1);
         await page.Rows.Locator(".disclosure").ClickAsync();

@@ -1,6 +1,7 @@
 // Talks to the member that served this page. Addresses are relative: the page lies at the interface's prefix.
 
 import { backOff, isBackingOff, resetBackOff } from './redirects.js';
+import { withoutKeyAdvice } from './words.js';
 
 const READ_PATIENCE_MS = 4000;
 const ACT_PATIENCE_MS = 45_000;
@@ -10,7 +11,7 @@ const SELECTION_TIMEOUT_MS = 15_000;
 /** What a member answered that is not what was asked for. `outcome` is its word, or null; `status` 0 means no answer. */
 export class ApiError extends Error {
   constructor(status, detail, outcome = null, field = null, term = 0) {
-    super(detail);
+    super(withoutKeyAdvice(detail));
     this.status = status;
     this.outcome = outcome;
     this.field = field;

@@ -46,7 +46,8 @@ function describeMoves(outcome, report) {
   if (!outcome.isCertain) {
     return 'An attempt was not confirmed, so the number of handovers is unknown. No further handover would improve the balance.';
   }
-  return outcome.doneCount > 0 ? `${count(outcome.doneCount, 'election')} handed over.` : describeNoMoves(report);
+  // A browser resends a request by itself if its connection closes, so an empty report does not prove that nothing was handed over.
+  return outcome.doneCount > 0 ? `${count(outcome.doneCount, 'election')} handed over.` : describeNoMoves(report, 'No further handover');
 }
 
 function describePlan(report) {
@@ -67,7 +68,8 @@ function describePlan(report) {
 
 const skips = (report, kind) => report.leftOut.some(exclusion => exclusion.kind === kind);
 
-const describeNoMoves = report => `No handover ${skips(report, 'RequiresApproval') ? 'that needs no approval ' : ''}would improve the balance.`;
+const describeNoMoves = (report, subject = 'No handover') =>
+  `${subject} ${skips(report, 'RequiresApproval') ? 'that needs no approval ' : ''}would improve the balance.`;
 
 const skippedBy = report => [
   ...report.leftOut.map(({ reason, elections }) => ` Skipped ${count(elections.length, 'election')}: ${reason}.`),

@@ -16,6 +16,8 @@ import { count, figure, oneLine, sentence } from './words.js';
 const PINNED = 'Each decision applies only to the revision listed here. A request that has changed since then is left open.';
 const MAX_REASONS = 3;
 const CHANGED = 'It has changed since it was listed.';
+const UNREAD = 'the released elections could not be read';
+const CHECK_LEADERS = 'Check that they have a leader.';
 
 const request = row => ({ request: row.request.number, revision: row.request.revision });
 const term = row => ({ term: row.term });
@@ -226,12 +228,17 @@ async function submit({ verb, items, history }, form, button, onSent) {
     if (isShown()) {
       dialog.close();
     }
-    showResult(outcome.progress, response, vacant, note);
+    if (vacant === null) {
+      toast('bad', `${outcome.progress}, but ${UNREAD}`, CHECK_LEADERS);
+    } else {
+      showResult(outcome.progress, response, vacant, note);
+    }
     return;
   }
 
   const { headline, detail } = isDone ? { headline: `${outcome.progress}.` } : outcome.describe();
-  const text = [detail, note, sentence(problemsOf(vacant))].filter(Boolean).join(' ');
+  const problems = vacant === null ? `${sentence(UNREAD)} ${CHECK_LEADERS}` : sentence(problemsOf(vacant));
+  const text = [detail, note, problems].filter(Boolean).join(' ');
   const review = response ?? {};
   answer.className = isDone ? 'answer' : 'answer bad';
   update(answer, `${body.dryRun && response ? 'Nothing was changed. ' : ''}${headline} `, bdi(text), policyReview(review));
@@ -242,11 +249,11 @@ async function submit({ verb, items, history }, form, button, onSent) {
   }
 }
 
-/** Waits briefly for the successors of the leaders that have resigned, and returns the rows that have none. */
+/** Waits briefly for the successors of leaders that have resigned. Returns the rows that have none, or null if they are unreadable. */
 async function findVacant(items) {
   const released = items.filter(item => item.isDone).map(item => item.row);
-  const left = released.length > 0 ? await leftByRelease(released) : null;
-  return (left ?? []).filter(row => !row.leader);
+  const left = released.length > 0 ? await leftByRelease(released) : [];
+  return left?.filter(row => !row.leader) ?? null;
 }
 
 /** An approval has promoted if its result has a later term than its row, which lacks the approvals given since it was listed. */

@@ -148,7 +148,12 @@ async function send({ verb, subject, rows, history, preview }, form, answer, but
 
 async function tell(verb, result, [released]) {
   const detail = sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result);
-  showResult(doneOf(verb, result), result, released?.leader ? await leftVacant(released) : [], detail);
+  const left = released?.leader ? await leftVacant(released) : [];
+  if (left === null) {
+    toast('bad', `${doneOf(verb, result)}, but the released election could not be read`, 'Check that it has a leader.');
+    return;
+  }
+  showResult(doneOf(verb, result), result, left, detail);
 }
 
 /** An operator stops the host after a green result, so it requires that the member leads nothing. */

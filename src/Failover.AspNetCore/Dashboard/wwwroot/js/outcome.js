@@ -1,7 +1,7 @@
 // Sends the requests of a command, and decides its outcome from all attempts and batches. No other script decides what a command did.
 
 import { newKey, post } from './api.js';
-import { count, figure, sentence } from './words.js';
+import { count, figure, sentence, withoutKeyAdvice } from './words.js';
 
 const RETRY_DELAY_MS = 1000;
 const RETRIED_STATUSES = [0, 503, 504];
@@ -244,5 +244,5 @@ function causeOf({ outcome, status, message }) {
   if (outcome === 'Unavailable') {
     return NO_COORDINATOR;
   }
-  return status === 0 ? 'An attempt got no response.' : sentence(message);
+  return status === 0 ? 'An attempt got no response.' : sentence(withoutKeyAdvice(message));
 }

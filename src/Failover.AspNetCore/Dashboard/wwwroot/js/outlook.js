@@ -66,10 +66,10 @@ async function poll(readRows, timeout = TIMEOUT_MS) {
   return rows;
 }
 
-/** Waits briefly for the successor of a leader that has resigned. Returns the election's row if it has none. */
+/** Waits briefly for the successor of a leader that has resigned. Returns the row if it has none, or null if it is unreadable. */
 export async function leftVacant({ name, leader, term }) {
   const rows = await poll(async () => (await rowsOf(leader, name)).filter(row => row.term === term));
-  return (rows ?? []).filter(row => !row.leader);
+  return rows?.filter(row => !row.leader) ?? null;
 }
 
 /**

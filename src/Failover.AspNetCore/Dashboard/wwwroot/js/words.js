@@ -104,6 +104,9 @@ export function sentence(text) {
   return `${begin}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
 }
 
+/** Removes a member's advice after a timeout. An operator cannot follow it here, because each submission has a new idempotency key. */
+export const withoutKeyAdvice = text => String(text ?? '').replace('; repeat the command with the same key to find out', '');
+
 export const labelsOf = labels => Object.entries(labels ?? {}).map(([name, value]) => `${name}=${value}`).join(', ');
 
 export const session = id => (id ? `${id.member} (session ${id.incarnation})` : 'none');
