@@ -22,6 +22,10 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     private static readonly (int Width, int Height, ColorScheme Scheme)[] SmallPhones =
         [(360, 740, ColorScheme.Light), (360, 740, ColorScheme.Dark)];
 
+    /// <summary>Adds the smallest projector and half a screen.</summary>
+    private static readonly (int Width, int Height, ColorScheme Scheme)[] AllScreens =
+        [.. Screens, (1024, 768, ColorScheme.Light), (960, 1000, ColorScheme.Light), (640, 800, ColorScheme.Light)];
+
     private readonly JsonObject _lesson = RecordedLesson.Load();
     private WatchedPage _view = null!;
     private ComparisonView _page = null!;
@@ -396,6 +400,69 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["Disturbed"]);
     }
 
+    [Theory]
+    [InlineData("crash")]
+    [InlineData("freeze")]
+    public async Task A_phone_marks_a_disturbed_result_and_explains_it_once(string experiment)
+    {
+        const string Warning = "This result is disturbed: a cluster had no leader for longer than this fault explains. " +
+            "The machine was probably busy. Run it again.";
+        var state = _lesson[experiment]!["phone"]!;
+        await RecordedLesson.OpenAsync(_view.Page, "phone.html");
+        await ShowAsync(state);
+        await Expect(_view.Page.Locator(".badge")).ToHaveCountAsync(0);
+
+        (state["lesson"]!["isDisturbed"], state["lesson"]!["conclusion"]) = (true, Warning);
+        await ShowAsync(state);
+
+        Assert.Equal(["Disturbed"], await _view.Page.Locator("#prediction .badge").AllInnerTextsAsync());
+        await Expect(_view.Page.Locator("#prediction").GetByText(Warning)).ToHaveCountAsync(1);
+        await CheckScreensAsync($"phone-disturbed-{experiment}", SmallPhones);
+    }
+
+    [Theory]
+    [InlineData("tie", 2)]
+    [InlineData("tie", 3)]
+    [InlineData("surprise request", 2)]
+    public async Task After_the_last_rejection_the_card_and_its_announcement_allow_for_the_old_leader(string name, int clusters)
+    {
+        const string Advice = "Promote one, or wait: the old leader may still return, unless it has exited.";
+        var snapshot = _lesson[name]!;
+        var column = snapshot["columns"]![1]!;
+        (column["request"], column["seat"], column["rejections"]) = (null, new JsonArray("n2", "n3"), "The class rejected n2 and n3.");
+        await RecordedLesson.OpenAsync(_view.Page);
+
+        await ShowAsync(clusters == 3 ? RecordedLesson.WithThirdCluster(snapshot) : snapshot);
+
+        Assert.Equal($"All candidates were rejected. {Advice}", await _view.Page.Locator(".seat.approval .verdict").InnerTextAsync());
+        await Expect(_view.Page.Locator("#announcer")).ToContainTextAsync($"Operator-approved: all candidates were rejected. {Advice}");
+        await CheckScreensAsync($"{clusters}-all-rejected-{name}", AllScreens);
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task Delays_that_were_not_measured_are_marked_but_not_during_a_surprise(int clusters)
+    {
+        const string Note = "delays not measured";
+        var snapshot = _lesson["freeze"]!;
+        var modes = snapshot["results"]!.AsArray()[^1]!["modes"]!;
+        (modes[0]!["waited"], modes[1]!["waited"], modes[1]!["predicted"]) = (44, null, 12.5);
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(clusters == 3 ? RecordedLesson.WithThirdCluster(snapshot) : snapshot);
+
+        Assert.Contains(Note, await _view.Page.Locator(".lane.approval .notes").InnerTextAsync(), StringComparison.Ordinal);
+        await Expect(_page.Automatic.Locator(".notes")).ToContainTextAsync("44 tasks delayed");
+        await CheckScreensAsync($"{clusters}-unmeasured", AllScreens);
+
+        await ShowAsync(clusters == 3 ? RecordedLesson.WithThirdCluster(_lesson["surprise request"]!) : _lesson["surprise request"]!);
+        await Expect(_view.Page.Locator("#lanes")).Not.ToContainTextAsync(Note);
+        await _view.Page.Locator("#tabs [data-view=results]").ClickAsync();
+        await Expect(_view.Page.Locator("#results tbody")).ToContainTextAsync(Note);
+        await Expect(_view.Page.Locator("#results tbody tr").Last).Not.ToContainTextAsync(Note);
+        await CheckScreensAsync($"{clusters}-unmeasured-results", AllScreens);
+    }
+
     [Fact]
     public async Task A_tie_is_shown_on_the_projector_and_on_the_phones()
     {
@@ -480,4 +547,20 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     }
 
     private Task ShowAsync(JsonNode snapshot) => RecordedLesson.ShowAsync(_view.Page, snapshot);
+
+    private async Task CheckScreensAsync(string name, (int Width, int Height, ColorScheme Scheme)[] screens)
+    {
+        List<string> problems = [];
+        foreach (var (width, height, scheme) in screens)
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+
+            // The page draws its plots again on this event, which the browser would send only with its next frame.
+            await _view.Page.EvaluateAsync("() => dispatchEvent(new Event('resize'))");
+            await _view.ScreenshotAsync($"lesson-{name}-{width}-{scheme}");
+            problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{width}: {problem}"));
+        }
+
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
+    }
 }

@@ -143,6 +143,56 @@ public sealed class LessonVoteTests(Chromium chromium) : IAsyncLifetime
         await Expect(Warning).ToBeEmptyAsync();
     }
 
+    [Theory]
+    [InlineData("the student votes again")]
+    [InlineData("the next question opens")]
+    [InlineData("the experiment runs again")]
+    public async Task The_warning_about_a_late_vote_outlasts_its_request(string end)
+    {
+        var (state, outcome) = (_lesson["crash request"]!["phone"]!, _lesson["crash"]!["phone"]!);
+        await OpenAsync("phone.html", state);
+        await Page.RouteAsync("**/vote", route => route.FulfillAsync(new() { Status = 409 }));
+        await ClickAsync(".approve");
+        await Expect(Warning).ToContainTextAsync("too late");
+
+        // After a rejection, the next candidate's request opens at once.
+        state["lesson"]!["columns"]![1]!["request"]!["number"] = 99;
+        await ShowAsync(state);
+        Assert.StartsWith("Your vote was too late", await Warning.InnerTextAsync(), StringComparison.Ordinal);
+
+        if (end == "the student votes again")
+        {
+            await Page.RouteAsync("**/vote", route => route.FulfillAsync(new() { Status = 204 }));
+            await Page.Clock.RunForAsync(GuardMs);
+            await ClickAsync(".approve");
+        }
+        else
+        {
+            await ShowAsync(outcome);
+            await Expect(Warning).ToContainTextAsync("too late");
+            await CheckThemesAsync("late-vote");
+            await ShowAsync(end == "the next question opens" ? _lesson["freeze question"]!["phone"]! : state);
+        }
+
+        await Expect(Warning).ToBeEmptyAsync();
+    }
+
+    [Fact]
+    public async Task The_warning_about_a_late_prediction_stays_until_the_next_question()
+    {
+        var question = _lesson["freeze question"]!["phone"]!;
+        await OpenAsync("phone.html", question);
+        await Page.RouteAsync("**/predict", route => route.FulfillAsync(new() { Status = 409 }));
+        await ClickAsync("[name=answer][value=true]");
+        await Expect(Warning).ToContainTextAsync("too late");
+
+        await ShowAsync(_lesson["freeze"]!["phone"]!);
+        Assert.StartsWith("Your prediction was too late", await Warning.InnerTextAsync(), StringComparison.Ordinal);
+
+        await ShowAsync(question);
+        await Expect(Warning).ToBeEmptyAsync();
+    }
+
     [Fact]
     public async Task A_phone_shows_the_verdict_of_each_cluster_after_a_surprise()
     {

@@ -34,6 +34,7 @@ internal sealed class PhoneView
             question.Fault.IsYesOrNo,
             question.IsOpen,
             IsSecret = result is { IsSecret: true },
+            IsDisturbed = result is { IsDisturbed: true },
             result?.Conclusion,
             Columns = _clusters.Select((cluster, index) => new
             {

@@ -97,6 +97,7 @@ public sealed class ExperimentTests : IAsyncDisposable
         }
 
         Assert.Equal(isDisturbed, At(40).Results[0].IsDisturbed);
+        Assert.Equal(isDisturbed, (bool?)PhoneAt(40, _stage.Question with { IsOpen = false })["lesson"]!["isDisturbed"]);
     }
 
     [Fact]

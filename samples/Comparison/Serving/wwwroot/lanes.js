@@ -78,8 +78,8 @@ function showResult(lane, column, { result }, { question, phones }) {
   if (!figures) return;
   const isWaiting = result.isSecret && column.vacantSeconds > 0;
   replace(lane.querySelector('.result'), isWaiting
-    ? [make('p', seconds(column.vacantSeconds), 'figure'), make('p', 'since detection', 'caption'), notesOf(figures)]
-    : [figureOf(figures, result), make('p', 'without a\u00a0leader', 'caption'), notesOf(figures)]);
+    ? [make('p', seconds(column.vacantSeconds), 'figure'), make('p', 'since detection', 'caption'), notesOf(figures, result)]
+    : [figureOf(figures, result), make('p', 'without a\u00a0leader', 'caption'), notesOf(figures, result)]);
 }
 
 /** Returns the time axis in seconds: relative to the start of the fault for an experiment, and otherwise relative to now. */

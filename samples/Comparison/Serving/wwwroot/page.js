@@ -72,7 +72,8 @@ function showPhones({ address, code, present, medianSeconds }) {
 function announcementsOf({ title, leader, term, isCovered, request, rejections, seat, tally }, isSecret) {
   if (isCovered || !term) return [];
   const state = leader ? `${title}: ${leader} leads.` : `${title}: no leader.`;
-  if (!request) return [state, rejections, seat && `${title}: all candidates were rejected, so promote a member.`];
+  const advice = 'Promote one, or wait: the old leader may still return, unless it has exited.';
+  if (!request) return [state, rejections, seat && `${title}: all candidates were rejected. ${advice}`];
   return [
     state,
     rejections,

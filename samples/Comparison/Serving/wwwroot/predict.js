@@ -1,6 +1,6 @@
 // Lets a phone predict the next experiment, and afterwards shows its prediction beside the outcome.
-import { warn, withdrawWarning } from './warnings.js';
-import { $, group, guessNames, make, post, replace, say, seconds } from './words.js';
+import { warn, warnUntilNextExperiment, withdrawWarning } from './warnings.js';
+import { $, group, guessNames, make, post, replace, seconds } from './words.js';
 
 function choicesOf({ mode, title }) {
   const buttons = guessNames.map((name, index) =>
@@ -16,19 +16,20 @@ function yesOrNoOf() {
 
 const half = (name, text) => group('div', '', make('p', name, 'name'), make('p', text));
 
-function outcomeOf({ isYesOrNo, conclusion, columns }, own) {
+function outcomeOf({ isYesOrNo, isDisturbed, conclusion, columns }, own) {
   const waiting = 'Watch the projector.';
   if (isYesOrNo) return [group('div', 'outcome', half('Your answer', own.isYes === null ? 'None' : own.isYes ? 'Yes' : 'No'), half('What happened', conclusion ?? waiting))];
-  return columns.flatMap(({ title, withoutLeaderSeconds }, index) => [make('h3', title), group('div', 'outcome',
+  const figures = columns.flatMap(({ title, withoutLeaderSeconds }, index) => [make('h3', title), group('div', 'outcome',
     half('Your answer', guessNames[own.columns[index].guess] ?? 'None'),
     half('What happened', withoutLeaderSeconds === null ? waiting : `${seconds(withoutLeaderSeconds)} without a leader`))]);
+  return [isDisturbed && conclusion && make('p', conclusion, 'against'), ...figures];
 }
 
 function cardOf(lesson, own) {
-  const { isOpen, title, setup, asks, isYesOrNo, columns } = lesson;
+  const { isOpen, title, setup, asks, isYesOrNo, isDisturbed, columns } = lesson;
   const content = !isOpen ? outcomeOf(lesson, own)
     : [make('p', setup), ...isYesOrNo ? [yesOrNoOf()] : columns.map(choicesOf)];
-  return group('article', '', make('p', title, 'asks'), make('h2', asks), ...content);
+  return group('article', '', make('p', title, 'asks'), make('h2', asks), isDisturbed && make('p', 'Disturbed', 'badge'), ...content);
 }
 
 /** Returns the value of the button that the server has recorded for a group of choices. */
@@ -53,7 +54,7 @@ export function showPrediction(lesson, own, phone) {
     const index = lesson.columns.findIndex(column => column.mode === target.name);
     const isOver = now => !now.lesson.isOpen || now.lesson.key !== lesson.key || chosenOf(now.lesson, now.own, index) === target.value;
     withdrawWarning(target.name);
-    if (status === 409) say($('state'), 'Your prediction was too late: the experiment has started.');
+    if (status === 409) warnUntilNextExperiment(target.name, 'Your prediction was too late: the experiment has started.', lesson);
     else if (error) warn(target.name, `Your prediction failed, so try again. ${error}`, isOver);
   };
 }

@@ -25,16 +25,23 @@ function lateWritesOf({ accepted, rejected }) {
     make('span', `${accepted} done twice`, accepted ? 'bad' : ''));
 }
 
-export const notesOf = figures => group('div', 'notes',
+/** Without this note, a cluster whose delays are unknown would seem to have delayed no task. */
+function delaysOf({ waited }) {
+  return waited === null
+    ? Object.assign(make('span', 'delays not measured'), { title: 'Tasks were already delayed before the fault, or the machine was busy' })
+    : Object.assign(make('span', `${count(waited, 'task')} delayed`), { title: 'By more than 1 s' });
+}
+
+export const notesOf = (figures, { isSecret }) => group('div', 'notes',
   lateWritesOf(figures.lateWrites) || verdictOf(figures),
   group('p', '',
     figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
-    figures.waited !== null && Object.assign(make('span', `${count(figures.waited, 'task')} delayed`), { title: 'By more than 1 s' })));
+    !isSecret && delaysOf(figures)));
 
 function rowOf(result, columns) {
   const name = Object.assign(group('th', '', make('p', `${result.number}. ${result.title}`), ...badgeOf(result)), { scope: 'row' });
   return group('tr', '', name, ...result.modes.map((figures, index) => {
-    const cell = group('td', figures.mode, group('div', '', figureOf(figures, result), notesOf(figures)));
+    const cell = group('td', figures.mode, group('div', '', figureOf(figures, result), notesOf(figures, result)));
     cell.dataset.title = columns[index].title;
     return cell;
   }));

@@ -20,6 +20,16 @@ export function warn(subject, text, isOver) {
   showWarnings(latest);
 }
 
+/** Shows a warning until the teacher offers another question or repeats the experiment, or the warning is withdrawn. */
+export function warnUntilNextExperiment(subject, text, lesson = latest.lesson) {
+  let before = lesson;
+  warn(subject, text, ({ lesson: now }) => {
+    const isNext = now.key !== before.key || (now.isOpen && !before.isOpen) || (!now.conclusion && !!before.conclusion);
+    before = now;
+    return isNext;
+  });
+}
+
 export function withdrawWarning(subject) {
   if (warnings.delete(subject)) showWarnings(latest);
 }
