@@ -154,7 +154,7 @@ internal abstract class HostCommand : CliCommand
         CliException described => described,
         OptionsValidationException invalid => Invalid([.. invalid.Failures]),
         InvalidDataException when error.InnerException?.InnerException is JsonException syntax =>
-            Invalid([$"{error.Message} {DescribeSyntax(syntax)}"]),
+            Invalid([$"{error.Message} {JsonErrorText.Of(syntax)}"]),
         InvalidDataException or FormatException =>
             Invalid([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]),
         IOException { InnerException: AddressInUseException } =>
@@ -162,10 +162,6 @@ internal abstract class HostCommand : CliCommand
         FailoverException or DataDirectoryException or SocketException => new CliException(ExitCode.Failed, error.Message, error),
         _ => null,
     };
-
-    /// <summary>The parser ends its message with a position that counts from zero, unlike an editor.</summary>
-    private static string DescribeSyntax(JsonException error) =>
-        $"Invalid JSON at line {error.LineNumber + 1}, position {error.BytePositionInLine + 1}: {error.Message.Split(" LineNumber: ")[0]}";
 
     private static CliException Invalid(string[] problems) => problems.Length == 1
         ? CliException.Usage(problems[0])

@@ -28,7 +28,7 @@ internal sealed class ContextFile(CliHost host)
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)
         {
             throw CliException.Usage(
-                $"The saved contexts in {Path} cannot be read: {error.Message}",
+                $"The saved contexts in {Path} cannot be read: {(error is JsonException json ? JsonErrorText.Of(json) : error.Message)}",
                 "Fix or delete the file, or bypass it with --server or FAILOVER_SERVERS.");
         }
     }

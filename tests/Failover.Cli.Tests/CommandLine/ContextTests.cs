@@ -77,6 +77,27 @@ public sealed class ContextTests : IDisposable
         Assert.Equal("{ \"current\": ", await File.ReadAllTextAsync(FilePath, TestContext.Current.CancellationToken));
     }
 
+    [Theory]
+    [InlineData("context list")]
+    [InlineData("status --output json")]
+    public async Task A_syntax_error_has_its_position_and_does_not_print_the_tokens_that_follow_it(string line)
+    {
+        await New().RunAsync("context", "add", "test", "--server", "localhost:8080");
+        const string Content = """
+            {
+              "current": test, "contexts": { "test": { "servers": ["localhost:8080"], "token": "s3cret" } }
+            }
+            """;
+        await File.WriteAllTextAsync(FilePath, Content, TestContext.Current.CancellationToken);
+        var tool = New();
+
+        Assert.Equal(2, await tool.RunAsync(line.Split(' ')));
+
+        Assert.DoesNotContain("s3cret", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+        var error = Assert.Single(tool.ServiceErrors);
+        Assert.Contains($"{FilePath} cannot be read: Invalid JSON at line 2, position 15.", error, StringComparison.Ordinal);
+    }
+
     private Tool New() => new Tool().With("FAILOVER_CONFIG", FilePath);
 
     private async Task RefusedAsync(string message, params string[] line)

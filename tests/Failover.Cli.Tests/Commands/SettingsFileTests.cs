@@ -150,8 +150,37 @@ public sealed class SettingsFileTests : ProcessTests
         Assert.Equal(2, await tool.RunAsync("serve", "--settings", SettingsFile));
 
         var error = Assert.Single(tool.ServiceErrors);
-        Assert.Contains($"'{SettingsFile}'. Invalid JSON at line 3, position 3: ", error, StringComparison.Ordinal);
-        Assert.DoesNotContain("LineNumber", error, StringComparison.Ordinal);
+        Assert.EndsWith($"'{SettingsFile}'. Invalid JSON at line 3, position 3.", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("appsettings.json", "serve")]
+    [InlineData("appsettings.Production.json", "serve")]
+    [InlineData("other.json", "serve --settings other.json")]
+    [InlineData("appsettings.json", "run jobs --output json -- dotnet")]
+    public async Task A_syntax_error_does_not_print_the_tokens_that_follow_it(string file, string line)
+    {
+        const string Content = """{ "Failover": { "Member": n1 }, "Operators": { "anna": "s3cret" } }""";
+        await File.WriteAllTextAsync(_folder.PathOf(file), Content, Cancelled);
+
+        var (exitCode, output, error) = await ToolProcess.FinishAsync(
+            ToolProcess.Start([.. ToolProcess.Cli, .. line.Split(' ')], _folder.FullName, ("DOTNET_ENVIRONMENT", "Production")));
+
+        Assert.True(exitCode == 2, error);
+        Assert.DoesNotContain("s3cret", output + error, StringComparison.Ordinal);
+        Assert.Contains(file, error, StringComparison.Ordinal);
+        Assert.Contains("Invalid JSON at line 1, position 28.", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_duplicate_key_is_named()
+    {
+        await File.WriteAllTextAsync(SettingsFile, """{ "Failover": { "Member": "n1", "Member": "n2" } }""", Cancelled);
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync("serve", "--settings", SettingsFile));
+
+        Assert.Contains("'Failover:Member'", Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
     }
 
     [Fact]
