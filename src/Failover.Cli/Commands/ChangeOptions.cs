@@ -38,7 +38,9 @@ internal sealed class ChangeOptions
     public bool IsForced(Call call) => Force is not null && call.Get(Force);
 
     /// <summary>Rejects a command line that lacks a required reason, or needs a confirmation that is impossible.</summary>
-    public void Check(Call call)
+    /// <param name="call">The invocation.</param>
+    /// <param name="key">The given idempotency key, or null. Without it, a suggested retry could take effect a second time.</param>
+    public void Check(Call call, string? key = null)
     {
         if (call.Get(Reason) is null && (_reasonRule == ReasonRule.Required || (_reasonRule == ReasonRule.WithForce && IsForced(call))))
         {
@@ -53,7 +55,7 @@ internal sealed class ChangeOptions
             throw CliException.Usage(
                 $"{_command.Name} needs a confirmation, but {why}. Nothing was done.",
                 "Add --yes to skip the confirmation, or --dry-run to see what would happen:",
-                $"{call.Repeat()} --yes");
+                $"{call.Repeat(("--idempotency-key", key))} --yes");
         }
     }
 

@@ -30,7 +30,7 @@ internal abstract class ClusterCommand : CliCommand
 
     public sealed override Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        Change.Check(call);
+        Change.Check(call, call.Get(_key));
         return ChangeAsync(call, cancellationToken);
     }
 
@@ -49,7 +49,7 @@ internal abstract class ClusterCommand : CliCommand
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.Unknown)
         {
-            var repeat = call.Repeat([.. plan.Pins, ("--idempotency-key", key)]);
+            var repeat = call.Repeat([.. plan.Pins, ("--idempotency-key", key)]) + (call.Get(Change.Yes) ? " --yes" : "");
             var explained = await ExplainTimeoutAsync(call, plan, error, cancellationToken);
             throw explained.WithNext([.. explained.Next, "Retry with the same key, so that it takes effect at most once:", repeat]);
         }

@@ -64,7 +64,8 @@ public sealed class DecisionTests
 
         Assert.Equal(3, await tool.RunAsync(verb, "dispatcher", "--reason", "x", "--yes", "--timeout", "1s"));
 
-        Assert.EndsWith($" --request 7 --revision 3 --idempotency-key {member.Acts[0].Key}\n", tool.Error.Text, StringComparison.Ordinal);
+        Assert.EndsWith(
+            $" --request 7 --revision 3 --idempotency-key {member.Acts[0].Key} --yes\n", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
