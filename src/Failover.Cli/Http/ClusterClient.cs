@@ -238,8 +238,6 @@ internal sealed class ClusterClient : IDisposable
         {
             using var message = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked);
             var response = ServerResponse.Of(server, message, await ResponseBody.ReadAsync(message, server, deadline, linked));
-
-            // Only 503 and 429 guarantee that the request had no effect.
             return response.IsRetryable
                 ? new Attempt(server)
                 {
@@ -247,7 +245,7 @@ internal sealed class ClusterClient : IDisposable
                     WasReached = true,
                     IsForeign = ResponseReader.IsForeign(response),
                     IsUnavailable = !ResponseReader.IsForeign(response),
-                    MayHaveExecuted = !response.HadNoEffect,
+                    MayHaveExecuted = !ResponseReader.HadNoEffect(response),
                 }
                 : new Attempt(server) { Response = response };
         }

@@ -14,11 +14,12 @@ internal sealed record ServerResponse(ServerAddress Server, HttpStatusCode Statu
     public bool IsDone => Status == HttpStatusCode.OK;
 
     /// <summary>Whether a retry, at this or another member, may succeed.</summary>
-    public bool IsRetryable => HadNoEffect
-        || Status is HttpStatusCode.InternalServerError or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout;
-
-    /// <summary>Whether the status guarantees that the request had no effect.</summary>
-    public bool HadNoEffect => Status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests;
+    public bool IsRetryable => Status
+        is HttpStatusCode.TooManyRequests
+            or HttpStatusCode.InternalServerError
+            or HttpStatusCode.BadGateway
+            or HttpStatusCode.ServiceUnavailable
+            or HttpStatusCode.GatewayTimeout;
 
     public static ServerResponse Of(ServerAddress server, HttpResponseMessage response, byte[] body) =>
         new(server, response.StatusCode, RedirectOf(response), body)

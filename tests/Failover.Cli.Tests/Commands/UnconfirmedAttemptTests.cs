@@ -60,6 +60,25 @@ public sealed class UnconfirmedAttemptTests
         Assert.Equal(!isDryRun, tool.Out.Text.Contains("Unconfirmed", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(503, "the connection to the upstream was reset", "--yes", "Unconfirmed")]
+    [InlineData(503, "", "--yes", "Unconfirmed")]
+    [InlineData(503, """{"title":"Service Unavailable"}""", "--yes", "Unconfirmed")]
+    [InlineData(503, """{"detail":"no coordinator","outcome":"Unavailable"}""", "--yes", "Not paused")]
+    [InlineData(429, "slow down", "--yes", "Not paused")]
+    [InlineData(503, "the connection to the upstream was reset", "--dry-run", "Not paused")]
+    public async Task A_503_is_retried_and_is_certain_only_if_it_has_an_outcome(int status, string body, string option, string verdict)
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always(BulkPause, Reply.Text(body, "text/plain", status));
+        var tool = new Tool(member);
+
+        Assert.Equal(3, await tool.RunAsync("pause", "dis*", "--reason", "x", option, "--timeout", "1s"));
+
+        Assert.Contains($"{verdict}: 1 of 1 election.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.True(member.Acts.Count > 1, "The command was not retried.");
+    }
+
     [Fact]
     public async Task A_dry_run_without_a_result_has_done_nothing()
     {

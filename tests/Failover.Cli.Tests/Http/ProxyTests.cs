@@ -39,4 +39,19 @@ public sealed class ProxyTests : ProcessTests
         Assert.DoesNotContain("s3cret", output, StringComparison.Ordinal);
         Assert.DoesNotContain("majority", output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_command_that_gets_the_503_of_a_proxy_is_unconfirmed_and_advises_bypassing_the_proxy()
+    {
+        await using var proxy = await FakeMember.StartAsync();
+        proxy.Always("POST elections/dispatcher/resume", Reply.Text(Denied, "text/html", 503));
+
+        // The only connection goes to this test's proxy, and no name is resolved.
+        var (exitCode, output) = await ToolProcess.RunAsync(
+            ["resume", "dispatcher", "--timeout", "8s"], ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
+
+        Assert.True(exitCode == 3, output);
+        Assert.Contains("It may have been done", output, StringComparison.Ordinal);
+        Assert.Contains("add n1.example to the variable NO_PROXY", output, StringComparison.Ordinal);
+    }
 }
