@@ -165,10 +165,9 @@ public sealed class LeaderLossAlertTests
     }
 
     [Theory]
-    [InlineData(false, "n1 service-failing", "n2 service-resolved")]
-    [InlineData(true, "n1 service-failing", "n2 service-failing", "n2 service-resolved")]
-    public void A_new_coordinator_resolves_the_incident_and_repeats_it_only_if_it_has_just_started(
-        bool hasJustStarted, params string[] sent)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_new_coordinator_repeats_the_incident_and_resolves_it(bool hasJustStarted)
     {
         _scene.Expire(terms: 50);
         _scene.Stop("n1");
@@ -181,7 +180,7 @@ public sealed class LeaderLossAlertTests
         _scene.Expire(terms: 10);
         _scene.Lead(FiveMinutes);
 
-        AssertSent(sent);
+        AssertSent("n1 service-failing", "n2 service-failing", "n2 service-resolved");
     }
 
     [Fact]

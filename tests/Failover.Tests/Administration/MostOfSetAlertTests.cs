@@ -91,7 +91,7 @@ public sealed class MostOfSetAlertTests
     }
 
     [Fact]
-    public void A_new_coordinator_resolves_it_without_repeating_it()
+    public void A_new_coordinator_repeats_both_incidents_and_resolves_the_second()
     {
         Break(1, 20);
         _scene.Pass(120);
@@ -99,7 +99,7 @@ public sealed class MostOfSetAlertTests
         _scene.Coordinator = "n2";
         Repair(2, 20);
 
-        AssertSent(First, Second, $"ends {Second}");
+        AssertSent(First, Second, First, Second, $"ends {Second}");
     }
 
     private void Break(int first, int last)

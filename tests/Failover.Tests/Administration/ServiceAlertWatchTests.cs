@@ -80,14 +80,26 @@ public sealed class ServiceAlertWatchTests
     }
 
     [Fact]
-    public void A_new_coordinator_resolves_its_predecessors_alert_without_repeating_it()
+    public void A_new_coordinator_repeats_its_predecessors_alert_once_because_it_may_be_undelivered()
     {
         _scene.Fail(terms: 10);
         ReplaceCoordinator();
         _scene.Fail(terms: 40);
         _scene.Lead(120);
 
-        AssertSentForOneId("n1 service-failing", "n2 service-resolved");
+        AssertSentForOneId("n1 service-failing", "n2 service-failing", "n2 service-resolved");
+    }
+
+    [Fact]
+    public void A_coordinator_that_regains_its_role_does_not_repeat_its_own_alert()
+    {
+        _scene.Fail(terms: 10);
+        _scene.Coordinator = "n2";
+        _scene.Fail(terms: 10);
+        _scene.Coordinator = "n1";
+        _scene.Fail(terms: 10);
+
+        AssertSentForOneId("n1 service-failing", "n2 service-failing");
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 namespace Failover.Administration;
 
 /// <summary>A period of failing work, which has one alert and one resolution.</summary>
-internal sealed class ServiceIncident(ServiceIncidentKind kind, string subject, TimeSpan openedAt)
+internal sealed class ServiceIncident(ServiceIncidentKind kind, string subject)
 {
     /// <summary>The subject of the incident for lost leaders. No election can have this name.</summary>
     public const string AllElections = "*";
@@ -10,8 +10,6 @@ internal sealed class ServiceIncident(ServiceIncidentKind kind, string subject, 
     public string Subject => subject;
 
     public ServiceIncidentKind Kind => kind;
-
-    public TimeSpan OpenedAt => openedAt;
 
     /// <summary>The elections that are failing now. Both incidents of a set or group share this instance.</summary>
     public HashSet<string> Failing { get; init; } = new(StringComparer.Ordinal);
@@ -24,9 +22,6 @@ internal sealed class ServiceIncident(ServiceIncidentKind kind, string subject, 
 
     /// <summary>When this member saw the incident end, or null.</summary>
     public TimeSpan? EndedAt { get; set; }
-
-    /// <summary>Whether this member sent the alert, or another coordinator had time to.</summary>
-    public bool IsReported { get; set; }
 
     /// <summary>Whether this member sent the alert.</summary>
     public bool IsSent { get; set; }
