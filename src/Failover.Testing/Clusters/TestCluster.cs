@@ -241,17 +241,24 @@ public sealed class TestCluster : IAsyncDisposable
     /// <summary>
     /// Waits until every election that a running member has joined in a group has a leader, and the running members' shares differ by at
     /// most one. All must have joined the same keys. Set a short <see cref="ElectionOptions.BalanceDelay"/>, because the first member to
-    /// join an election leads it.
+    /// join an election leads it. If the group has a key source, this first waits until every running member has read it.
     /// </summary>
     /// <param name="group">The name of the election group.</param>
     /// <returns>The leader of each election, by key.</returns>
-    /// <exception cref="TimeoutException">The group is not balanced within <see cref="Patience"/>.</exception>
+    /// <exception cref="TimeoutException">The group is not read and balanced within <see cref="Patience"/>.</exception>
     public async Task<IReadOnlyDictionary<string, TestMember>> WaitForGroupAsync(string group)
     {
+        TestMember[] unread = [];
         (TestMember Member, string[] Keys)[] shares = [];
         await WaitForMembersAsync(
             () =>
             {
+                unread = [.. Running.Where(member => member.Groups.GetUnreadGroups().Contains(group, StringComparer.OrdinalIgnoreCase))];
+                if (unread.Length > 0)
+                {
+                    return false;
+                }
+
                 var joined = Running.ToDictionary(member => member, member => member.Groups.GetJoined(group));
                 shares = [.. joined.Select(own => (own.Key, own.Value.Where(one => one.IsLeader).Select(one => one.Key.Key).ToArray()))];
                 var keys = joined.Values.SelectMany(own => own).Select(one => one.Key.Key).ToHashSet();
@@ -259,8 +266,10 @@ public sealed class TestCluster : IAsyncDisposable
                     && keys.SetEquals(shares.SelectMany(share => share.Keys))
                     && shares.Max(share => share.Keys.Length) - shares.Min(share => share.Keys.Length) <= 1;
             },
-            () => $"the elections of '{group}' are not all led and balanced: " +
-                string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Keys.Length}"))).ConfigureAwait(false);
+            () => unread.Length > 0
+                ? $"the key source of '{group}' has not been read by {string.Join(", ", unread.Select(member => member.Name))}"
+                : $"the elections of '{group}' are not all led and balanced: " +
+                    string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Keys.Length}"))).ConfigureAwait(false);
         return shares.SelectMany(share => share.Keys, (share, key) => (key, share.Member)).ToDictionary();
     }
 
