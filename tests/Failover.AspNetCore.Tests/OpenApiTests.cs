@@ -132,6 +132,15 @@ public sealed class OpenApiTests : IAsyncLifetime
     }
 
     [Fact]
+    public void The_name_of_a_policy_is_required_and_has_no_default()
+    {
+        var policy = JsonNode.Parse(_document.GetRawText())!["components"]!["schemas"]![nameof(PromotionPolicy)]!;
+
+        Assert.Equal("""["name"]""", policy["required"]?.ToJsonString());
+        Assert.Null(policy["properties"]!["name"]!["default"]);
+    }
+
+    [Fact]
     public void Every_field_of_the_contract_is_described()
     {
         foreach (var type in new[]

@@ -24,7 +24,7 @@ internal static class BodyValidator
             CheckProperty(property, type, path);
         }
 
-        foreach (var required in type.Properties.Where(property => property.IsRequired))
+        foreach (var required in type.Properties.Where(IsRequired))
         {
             if (!element.TryGetProperty(required.Name, out _))
             {
@@ -58,6 +58,10 @@ internal static class BodyValidator
 
         return Reject(path, $"'{path}' must be {(property is null ? "something else" : Describe(at.Type))}");
     }
+
+    /// <summary>The default name of a policy suits stored data, but in a request it would silently switch approval off.</summary>
+    private static bool IsRequired(JsonPropertyInfo property) =>
+        property.IsRequired || (property.DeclaringType == typeof(PromotionPolicy) && property.Name == "name");
 
     private static void CheckProperty(JsonProperty property, JsonTypeInfo type, string path)
     {

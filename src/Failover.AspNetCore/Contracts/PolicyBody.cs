@@ -6,7 +6,7 @@ namespace Failover.AspNetCore.Contracts;
 /// <summary>The body of a policy change.</summary>
 internal sealed record PolicyBody : CommandBody
 {
-    [Description("The complete new policy. Omitted fields are set to their defaults.")]
+    [Description("The complete new policy. Its name is required, and other omitted fields are set to their defaults.")]
     public required PromotionPolicy Policy { get; init; }
 
     [Description(

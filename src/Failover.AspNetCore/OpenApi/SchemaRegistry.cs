@@ -86,6 +86,13 @@ internal sealed class SchemaRegistry
                 : Reference(type);
         }
 
+        if (type == root && type == typeof(PromotionPolicy))
+        {
+            // The management API requires the name, although the type has a default.
+            schema["required"] = new JsonArray("name");
+            schema["properties"]!["name"]!.AsObject().Remove("default");
+        }
+
         if (schema is JsonObject described
             && context.PropertyInfo?.AttributeProvider is { } property
             && property.GetCustomAttributes(typeof(DescriptionAttribute), inherit: true) is [DescriptionAttribute text, ..])

@@ -76,6 +76,7 @@ public sealed class BulkCommandTests
     [InlineData("approve", """{"select": {"name": ["*"]}, "force": true}""", 400, "reason")]
     [InlineData("pause", """{"select": {"state": "paused"}}""", 400, "reason")]
     [InlineData("policy", $"{{{All}}}", 400, "policy")]
+    [InlineData("policy", $$"""{{{All}}, "policy": {"approvals": 2} }""", 400, "policy.name")]
     public async Task A_mistake_is_rejected_by_field_and_executes_nothing(string verb, string body, int status, string field)
     {
         await using var host = await OperatorHost.StartAsync();

@@ -61,8 +61,11 @@ public sealed class InputTests : IAsyncLifetime
         { "policy", """{"reason":"x","policy":"automatic"}""", "policy" },
         { "policy", """{"reason":"x","policy":{"name":"a b"}}""", "policy.name" },
         { "policy", """{"reason":"x","policy":{"approval":2}}""", "policy.approval" },
-        { "policy", """{"reason":"x","policy":{"approvals":"2"}}""", "policy.approvals" },
-        { "policy", """{"reason":"x","policy":{"onRequestTimeout":"Explode"}}""", "policy.onRequestTimeout" },
+        { "policy", """{"reason":"x","policy":{}}""", "policy.name" },
+        { "policy", """{"reason":"x","policy":{"approvals":2}}""", "policy.name" },
+        { "policy", """{"reason":"x","policy":{"name":null,"approvals":2}}""", "policy.name" },
+        { "policy", """{"reason":"x","policy":{"name":"automatic","approvals":"2"}}""", "policy.approvals" },
+        { "policy", """{"reason":"x","policy":{"name":"automatic","onRequestTimeout":"Explode"}}""", "policy.onRequestTimeout" },
         { "policy", """{"reason":"x","policy":{"onRequestTimeout":2}}""", "policy.onRequestTimeout" },
     };
 
