@@ -266,8 +266,14 @@ internal abstract class ElectionCommand : ClusterCommand
     {
         try
         {
-            var election = await call.GetElectionAsync(plan.Subject, cancellationToken);
-            return election is { Outage: null, HandOver: not null } ? election.Leader?.Member : null;
+            if (await call.GetElectionAsync(plan.Subject, cancellationToken) is not { Outage: null, HandOver: not null } election)
+            {
+                return null;
+            }
+
+            // Without a coordinator, the leader may have released the election although that cannot be committed.
+            var status = await call.GetStatusAsync(StatusScope.NoElections, cancellationToken);
+            return status.Coordinator is null ? null : election.Leader?.Member;
         }
         catch (CliException)
         {

@@ -373,9 +373,13 @@ internal sealed class FailoverOperations(
         }
     }
 
-    /// <summary>Explains a timeout that the leader has caused, or returns null. A forced handover ends without the leader.</summary>
+    /// <summary>
+    /// Explains a timeout that the leader has caused, or returns null. A forced handover ends without the leader. Without a coordinator,
+    /// the leader may have released the election although that cannot be committed.
+    /// </summary>
     private string? DescribePendingRelease(OperatorCommand command) =>
-        command.About is { } name
+        feed.Coordinator is not null
+        && command.About is { } name
         && FindElection(name) is { Outage: null, Leader: not null, HandOver: { Force: false } handOver }
         && handOver.By.Key == command.By.Key
             ? $"{StuckLeaderText.Describe(handOver.From, name)}, so {OutcomeUnknown}. {StuckLeaderText.Remedy(handOver.From)}"

@@ -243,6 +243,21 @@ public sealed class SeveralApprovalsTests
         Assert.Contains("If a leader service ignores cancellation, end the process of n1.", tool.Error.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_timeout_without_a_coordinator_is_not_blamed_on_the_leader()
+    {
+        var cluster = new FakeCluster { Election = FakeCluster.Led("n1", 5) with { HandOver = new(null, "n1", ByAlice.By) } };
+        await using var member = await StartAsync(cluster.Status with { Coordinator = null });
+        member.Always("POST elections/dispatcher/hand-over", Reply.Problem(504, OperatorOutcome.Unknown, "no response from n2, n3"));
+        var tool = new Tool(member);
+
+        Assert.Equal(3, await tool.RunAsync("hand-over", "dispatcher", "--yes", "--timeout", "1s"));
+
+        Assert.DoesNotContain("end the process", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("The command was sent but not confirmed.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("no response from n2, n3", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     private static PromotionRequest ForcedAlternative() => Request() with { Approvals = [ByAlice with { Candidate = "n3", Force = true }] };
 
     private static PromotionRequest Request() => FakeCluster.Request(revision: 2, number: 7, "n2") with { ApprovalsNeeded = 2 };
