@@ -37,6 +37,7 @@ public sealed class ReleasedDataTests
     [InlineData("d375e0a0", "n1", "n2", "n3")]
     [InlineData("62d0ecde", "n1", "n2", "n3")]
     [InlineData("97e70513", "n1", "n2", "n3")]
+    [InlineData("15d6ecd0", "n1", "n2", "n3")]
     public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
     {
         await using var cluster = CreateCluster(_ => { });
@@ -97,6 +98,7 @@ public sealed class ReleasedDataTests
     [InlineData("d375e0a0")]
     [InlineData("62d0ecde")]
     [InlineData("97e70513")]
+    [InlineData("15d6ecd0")]
     public async Task Groups_and_the_terms_of_retired_keys_continue_from_data_format_4(string archive)
     {
         await using var cluster = CreateCluster(failover => failover.AddElectionGroup("tenant"));
