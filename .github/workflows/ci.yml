@@ -28,14 +28,14 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 libicu72 procps zlib1g-dev
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The compatibility tests build earlier releases.
           persist-credentials: false
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .ci/run
@@ -49,7 +49,7 @@ jobs:
       options: --init
     steps:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false

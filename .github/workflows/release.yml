@@ -23,10 +23,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json would select a later SDK of the runner.
         with:
@@ -65,10 +65,10 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends binutils ca-certificates clang curl git libicu70 python3 zlib1g-dev
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet # Otherwise global.json would select a later SDK of the runner.
         with:
