@@ -51,14 +51,11 @@ internal sealed class SlowReleaseCluster : IAsyncDisposable
     public Task WaitForHandoverAsync() =>
         _members.WaitUntilAsync(() => Operations.FindElection(Election)?.HandOver is not null, () => "no handover has begun");
 
-    /// <summary>Freezes the other voters, and then lets the service stop. The leader's release can no longer be committed.</summary>
+    /// <summary>Crashes the other voters, and then lets the service stop. The leader's release can no longer be committed.</summary>
+    /// <remarks>Frozen voters would delay each response by the timeout of a probe, which is a third of the lease.</remarks>
     public async Task LoseMajorityAsync()
     {
-        foreach (var other in _members.Names.Where(name => name != Leader.Name))
-        {
-            _members.Network.Pause(other);
-        }
-
+        await Task.WhenAll(_members.Names.Where(name => name != Leader.Name).Select(_members.CrashAsync));
         await _members.WaitUntilAsync(() => Operations.Status.Coordinator is null, () => "the leader still knows a coordinator");
         _mayStop.SetResult();
     }
