@@ -33,7 +33,8 @@ public sealed class PostgresTaskStore : SqlTaskStore
     public PostgresTaskStore(string connectionString)
     {
         var builder = new NpgsqlDataSourceBuilder(connectionString);
-        // Without this timeout, a leader that is paused during a write would keep the fence locked and block its successor.
+        // A successor ends only fenced transactions. Without this timeout, a process that is paused while it creates the schema would
+        // block the start of all others.
         builder.ConnectionStringBuilder.Options += " -c idle_in_transaction_session_timeout=1000";
         _dataSource = builder.Build();
     }

@@ -10,8 +10,16 @@ namespace Failover.Fencing;
 /// fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL)</c>.
 /// </summary>
 /// <remarks>
+/// <para>
 /// Supports databases whose parameter names begin with <c>@</c>, such as PostgreSQL, SQL Server, MySQL and SQLite. Pass the driver's
-/// own transaction. A wrapper, such as a profiler's, hides MySQL from the fence, which can then admit a stale term after an earlier read.
+/// own transaction, because a wrapper, such as a profiler's, hides the database from the fence. On MySQL, the fence can then admit a stale
+/// term after an earlier read. On PostgreSQL, it then waits for a former leader.
+/// </para>
+/// <para>
+/// On PostgreSQL, a writer ends the sessions whose open transactions entered the same fence with a lower term, if its role may end them.
+/// That closes their connections, so never continue a fenced transaction's work on a reopened connection. Each election that a transaction
+/// enters takes one shared advisory lock, or two from term 1,048,576 on.
+/// </para>
 /// </remarks>
 [SuppressMessage("ApiDesign", "RS0026", Justification = "No argument fits both overloads.")]
 public static class SqlFence
@@ -27,7 +35,7 @@ public static class SqlFence
 
     /// <summary>
     /// Admits a transaction's writes, unless the fence has seen a higher term. Call this first in the transaction. Other writers block in
-    /// this method until the transaction ends.
+    /// this method until the transaction ends. On PostgreSQL, a writer with a higher term ends the transaction's session instead.
     /// </summary>
     /// <param name="transaction">The transaction to fence.</param>
     /// <param name="leadership">
@@ -37,7 +45,8 @@ public static class SqlFence
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
     /// <exception cref="StaleTermException">
-    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable.
+    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable. On PostgreSQL, a transaction that waited
+    /// for that term can still hold the fence's row, so the next writer can end its session.
     /// </exception>
     /// <exception cref="DbException">A database error occurred.</exception>
     public static async Task EnterAsync(DbTransaction transaction, Leadership leadership, CancellationToken cancellationToken = default)
@@ -51,7 +60,7 @@ public static class SqlFence
 
     /// <summary>
     /// Admits a transaction's writes, unless the fence has seen a higher term. Call this first in the transaction. Other writers block in
-    /// this method until the transaction ends.
+    /// this method until the transaction ends. On PostgreSQL, a writer with a higher term ends the transaction's session instead.
     /// </summary>
     /// <param name="transaction">The transaction to fence.</param>
     /// <param name="election">The name of the election.</param>
@@ -61,7 +70,8 @@ public static class SqlFence
     /// </param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="StaleTermException">
-    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable.
+    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable. On PostgreSQL, a transaction that waited
+    /// for that term can still hold the fence's row, so the next writer can end its session.
     /// </exception>
     /// <exception cref="DbException">A database error occurred.</exception>
     public static async Task EnterAsync(
@@ -93,6 +103,11 @@ public static class SqlFence
             await ExecuteAsync(command, RaiseInMySql, cancellationToken).ConfigureAwait(false);
             await RowExistsAsync(command, ReadInMySql, term, writer, cancellationToken).ConfigureAwait(false);
             return;
+        }
+
+        if (command.GetType().Name == "NpgsqlCommand")
+        {
+            await PostgresFence.EndLowerTermsAsync(command, cancellationToken).ConfigureAwait(false);
         }
 
         if (await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false) > 0

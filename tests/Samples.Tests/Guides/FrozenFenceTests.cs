@@ -61,15 +61,21 @@ public sealed class FrozenFenceTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_timeout_does_not_apply_to_the_next_transaction_of_the_connection(bool usesEntityFramework)
+    public async Task A_recipe_lets_a_transaction_pause_without_a_timeout(bool usesEntityFramework)
     {
         await using var database = await PostgresDatabase.CreateAsync();
-        await database.ExecuteAsync(CreateTables);
-        await using var source = NpgsqlDataSource.Create($"{database.ConnectionString};Maximum Pool Size=1;No Reset On Close=true");
 
-        await RaiseAsync(source, usesEntityFramework, term: 1);
+        // The rule reads the setting inside the recipe's transaction.
+        await database.ExecuteAsync(
+            $"""
+            {CreateTables};
+            CREATE TABLE seen (timeout TEXT);
+            CREATE RULE record AS ON UPDATE TO price DO INSERT INTO seen VALUES (current_setting('idle_in_transaction_session_timeout'))
+            """);
 
-        Assert.Equal("0", await ExecuteAsync(source, "SHOW idle_in_transaction_session_timeout"));
+        await RaiseAsync(database.Source, usesEntityFramework, term: 1);
+
+        Assert.Equal("0", await ExecuteAsync(database.Source, "SELECT timeout FROM seen"));
     }
 
     [Theory]

@@ -6,25 +6,22 @@ using Samples.Tests.Outbox;
 
 namespace Samples.Tests.Guides;
 
-/// <summary>The TCP timeouts of <c>docs/guides/fencing.md</c>, on a PostgreSQL server whose client stops acknowledging packets.</summary>
+/// <summary>The fence on a PostgreSQL server with default settings, whose client stops acknowledging packets.</summary>
 public sealed class LostMachineFenceTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [LongFact]
-    public async Task The_TCP_timeouts_admit_the_successor_of_a_lost_machine_and_spare_an_idle_leader()
+    [CiFact]
+    public async Task The_successor_of_a_lost_machine_enters_without_TCP_settings_and_spares_an_idle_leader()
     {
         await using var server = new PostgresServer();
         await server.CreateAsync();
         await using var database = NpgsqlDataSource.Create($"{server.ConnectionString};Pooling=false;Command Timeout=60");
-        var page = await File.ReadAllLinesAsync(Path.Combine(Repository.Root, "docs/guides/fencing.md"), Token);
-        var settings = page.Where(line => line.StartsWith("ALTER ROLE", StringComparison.Ordinal));
-        await using var setup = database.CreateCommand(string.Concat(settings) + PostgresDatabase.CreateFence);
+        await using var setup = database.CreateCommand(PostgresDatabase.CreateFence);
         await setup.ExecuteNonQueryAsync(Token);
         await using var healthy = await database.OpenConnectionAsync(Token);
         await using var idle = await EnterFenceAsync(healthy, "healthy", term: 1);
 
-        // Keepalives probe only an idle connection. A response that is not acknowledged needs tcp_user_timeout.
         await Task.WhenAll(
             ReplaceLostLeaderAsync(server, database, "idle", awaitsResponse: false),
             ReplaceLostLeaderAsync(server, database, "busy", awaitsResponse: true));

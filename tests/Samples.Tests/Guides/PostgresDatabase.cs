@@ -7,27 +7,28 @@ internal sealed class PostgresDatabase : IAsyncDisposable
 {
     public const string CreateFence = "CREATE TABLE fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL)";
 
-    private readonly string _name = $"recipe_{Guid.NewGuid():N}";
     private readonly NpgsqlDataSource _server;
 
     private PostgresDatabase(string server)
     {
         _server = NpgsqlDataSource.Create(server);
-        ConnectionString = $"{server};Database={_name}";
+        ConnectionString = $"{server};Database={Name}";
         Source = NpgsqlDataSource.Create(ConnectionString);
     }
+
+    public string Name { get; } = $"recipe_{Guid.NewGuid():N}";
 
     public string ConnectionString { get; }
 
     public NpgsqlDataSource Source { get; }
 
-    public static async Task<PostgresDatabase> CreateAsync()
+    public static Task<PostgresDatabase> CreateAsync() => CreateAsync(template: "template1");
+
+    /// <summary>Copies the database, which must have no connections except those of <see cref="Source"/>.</summary>
+    public Task<PostgresDatabase> CopyAsync()
     {
-        var server = Environment.GetEnvironmentVariable("FAILOVER_TEST_POSTGRES");
-        Assert.SkipUnless(server is not null, "FAILOVER_TEST_POSTGRES names no server.");
-        var database = new PostgresDatabase(server);
-        await ExecuteAsync(database._server, $"CREATE DATABASE {database._name}");
-        return database;
+        Source.Clear();
+        return CreateAsync(Name);
     }
 
     public Task ExecuteAsync(string sql) => ExecuteAsync(Source, sql);
@@ -40,8 +41,17 @@ internal sealed class PostgresDatabase : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Source.DisposeAsync();
-        await ExecuteAsync(_server, $"DROP DATABASE {_name} WITH (FORCE)");
+        await ExecuteAsync(_server, $"DROP DATABASE {Name} WITH (FORCE)");
         await _server.DisposeAsync();
+    }
+
+    private static async Task<PostgresDatabase> CreateAsync(string template)
+    {
+        var server = Environment.GetEnvironmentVariable("FAILOVER_TEST_POSTGRES");
+        Assert.SkipUnless(server is not null, "FAILOVER_TEST_POSTGRES names no server.");
+        var database = new PostgresDatabase(server);
+        await ExecuteAsync(database._server, $"CREATE DATABASE {database.Name} TEMPLATE {template}");
+        return database;
     }
 
     private static async Task<object?> ExecuteAsync(NpgsqlDataSource source, string sql)

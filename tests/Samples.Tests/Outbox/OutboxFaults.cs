@@ -5,6 +5,8 @@ namespace Samples.Tests.Outbox;
 /// <summary>Faults of an <see cref="OutboxDeployment"/>. Each returns when two replicas run and the work has resumed.</summary>
 internal sealed class OutboxFaults(OutboxDeployment shop)
 {
+    private const string InFence = "query LIKE 'UPDATE fence%'";
+
     private static readonly TimeProvider Clock = TimeProvider.System;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -40,9 +42,11 @@ internal sealed class OutboxFaults(OutboxDeployment shop)
         var term = await ReadFenceAsync();
         await shop.WaitAsync("no successor passes the fence", async () => await ReadFenceAsync() > term);
         await shop.ShipOneOrderAsync(except: frozen);
-        await Eventually.TrueAsync(() => shop.Database.Output.Contains("idle-in-transaction timeout", StringComparison.Ordinal));
+        Assert.Equal(0, await shop.Database.ReadNumberAsync(
+            $"SELECT count(*) FROM pg_stat_activity WHERE application_name = '{frozen!.Name}' AND backend_xid IS NOT NULL AND {InFence}"));
+        Assert.DoesNotContain("idle-in-transaction timeout", shop.Database.Output, StringComparison.Ordinal);
         await Eventually.TrueAsync(() => shop.Replicas.Any(replica => replica.HasLogged("Discarded a duplicate")));
-        frozen!.Process.Send(ProcessSignal.Continue);
+        frozen.Process.Send(ProcessSignal.Continue);
     }
 
     /// <summary>Replaces the leader as a rolling deployment does: it starts the new replica, and then stops the old one.</summary>
@@ -79,8 +83,7 @@ internal sealed class OutboxFaults(OutboxDeployment shop)
     /// <summary>Returns null if the leader left the fence first, which happens if its lease expires on a busy machine.</summary>
     private async Task<OutboxReplica?> TryFreezeInFenceAsync()
     {
-        const string Waiting =
-            "SELECT application_name FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query LIKE 'UPDATE fence%'";
+        const string Waiting = $"SELECT application_name FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND {InFence}";
 
         // The test holds the row until the leader waits for it. The server then grants the lock to the frozen process.
         await using var connection = await shop.Database.Admin.OpenConnectionAsync(Token);
@@ -95,7 +98,7 @@ internal sealed class OutboxFaults(OutboxDeployment shop)
         leader.Process.Send(ProcessSignal.Stop);
         await transaction.CommitAsync(Token);
 
-        var entering = $"SELECT count(*) FROM pg_stat_activity WHERE application_name = '{name}' AND query LIKE 'UPDATE fence%'";
+        var entering = $"SELECT count(*) FROM pg_stat_activity WHERE application_name = '{name}' AND {InFence}";
         await Eventually.TrueAsync("the lock is not granted", async () =>
             await shop.Database.ReadNumberAsync($"{entering} AND state = 'active'") == 0);
         if (await shop.Database.ReadNumberAsync($"{entering} AND state = 'idle in transaction' AND backend_xid IS NOT NULL") > 0)
