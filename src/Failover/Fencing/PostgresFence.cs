@@ -49,7 +49,8 @@ internal static class PostgresFence
     /// <summary>Publishes the command's <c>@term</c> for its <c>@election</c>, and ends the sessions that published a lower one.</summary>
     public static async Task EndLowerTermsAsync(DbCommand command, CancellationToken cancellationToken)
     {
-        // Reading pg_locks briefly blocks the server's lock manager, so it is skipped for a free row.
+        // Reading pg_locks briefly blocks the server's lock manager, so it is skipped for a free row. A missing row, or one whose last
+        // transaction rolled back, looks like a held one.
         var mayBeHeld = await TryQueryAsync(command, PublishTerm, cancellationToken).ConfigureAwait(false);
         if (mayBeHeld)
         {
