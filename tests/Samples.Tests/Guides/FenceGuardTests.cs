@@ -89,10 +89,9 @@ public sealed class FenceGuardTests
 
         await InFenceAsync(Copy.Manual, db, async () =>
         {
-            foreach (var id in new[] { 1, 1, 2 })
-            {
-                await SaveOrSkipAsync(db, isSynchronous: false, id);
-            }
+            await SaveOrSkipAsync(db, isSynchronous: false, id: 1);
+            await SaveOrSkipAsync(db, isSynchronous: false, id: 1);
+            await SaveOrSkipAsync(db, isSynchronous: false, id: 2);
         });
 
         Assert.Equal(2, await database.ReadNumberAsync(CountRows));
