@@ -168,6 +168,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(coverage["led again after a removal"] >= seeds / 2);
     }
 
+    /// <summary>With this seed, the removal comes after a non-voting member has opened a new session, but before it registers.</summary>
+    [Fact]
+    public void The_registrations_of_a_non_voting_member_end_with_its_session() => Assert.Null(RemovalRun.Run(835_907_198, new Coverage()));
+
     [Fact]
     public void Elections_of_a_group_come_and_go_with_their_candidates()
     {

@@ -3,7 +3,8 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Checks;
 
 /// <summary>
-/// An election disappears only on an operator's command, in data format 3, and never while a process that registered for it has a session.
+/// An election disappears only on an operator's command, in data format 3, and never while a process that is registered for it has a
+/// session.
 /// <see cref="TermsRiseCheck"/> covers the terms after it is created again.
 /// </summary>
 internal sealed class RemovalCheck(World world) : Check(world, "removal")
@@ -22,7 +23,7 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
 
         foreach (var command in applied.Effective)
         {
-            Follow(command, applied.After);
+            Follow(command, applied);
         }
 
         Require(
@@ -39,15 +40,16 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
         state.LastRemovedTerm == 0 || state.Format == DataFormat.WithRemovals,
         $"{process.Host.Member} read a removal in format {state.Format}");
 
-    private void Follow(Command command, ClusterState after)
+    private void Follow(Command command, AppliedEntry applied)
     {
         switch (command)
         {
             case Command.OpenSession { Session: var session }:
+                EndSession(session.Id.Member, applied.Before);
                 _sessions[session.Id.Member] = session;
                 break;
             case Command.CloseSession close:
-                _sessions.Remove(close.Id.Member);
+                EndSession(close.Id.Member, applied.Before);
                 break;
             case Command.Register registration:
                 foreach (var election in registration.Enrolments.Select(item => item.Election))
@@ -60,11 +62,21 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
             case Command.Remove { Election: var name }:
                 var live = _sessions.Values.FirstOrDefault(session => _registered.Contains((name, session.Process)));
                 Require(live is null, $"{name} is removed while {live?.Id} is a candidate");
-                Require(after.Format == DataFormat.WithRemovals, $"{name} is removed in format {after.Format}");
+                Require(applied.After.Format == DataFormat.WithRemovals, $"{name} is removed in format {applied.After.Format}");
                 _registered.RemoveWhere(registration => registration.Election == name);
                 _existing.Remove(name);
                 _removed.Add(name);
                 break;
+        }
+    }
+
+    /// <summary>A voter's registrations last as long as its process, but those of a non-voting member end with each session.</summary>
+    private void EndSession(string member, ClusterState before)
+    {
+        // A membership change may have changed the member's role since the session opened.
+        if (_sessions.Remove(member, out var ended) && (before.Find(ended.Id) ?? ended).IsNonVoter)
+        {
+            _registered.RemoveWhere(registration => registration.Process == ended.Process);
         }
     }
 }
