@@ -13,22 +13,30 @@ internal sealed class StoreWriter(ITaskStore store, long term)
         {
             for (var number = 1; ; number++)
             {
-                var key = $"{fence.Member}/{number}";
-                var id = await store.EnqueueAsync(new NewTask(key, "payload", 1), CancellationToken.None);
-                await PrintAsync($"enqueued {key}");
-                await store.AssignAsync(fence, id, fence.Member, DateTimeOffset.UnixEpoch, CancellationToken.None);
-                await PrintAsync($"assigned {key}");
-                await store.RecordResultAsync(fence, id, fence.Member, key, CancellationToken.None);
-                await PrintAsync($"recorded {key}");
+                await WriteTaskAsync(fence, $"{fence.Member}/{number}");
             }
         }
         catch (StaleTermException refusal)
         {
             await PrintAsync($"refused {refusal.Operation}");
         }
-        catch (DbException failure)
+    }
+
+    private async Task WriteTaskAsync(Fence fence, string key)
+    {
+        try
         {
-            await PrintAsync($"failed {failure.Message}");
+            var id = await store.EnqueueAsync(new NewTask(key, "payload", 1), CancellationToken.None);
+            await PrintAsync($"enqueued {key}");
+            await store.AssignAsync(fence, id, fence.Member, DateTimeOffset.UnixEpoch, CancellationToken.None);
+            await PrintAsync($"assigned {key}");
+            await store.RecordResultAsync(fence, id, fence.Member, key, CancellationToken.None);
+            await PrintAsync($"recorded {key}");
+        }
+        catch (DbException error) when (error is { SqlState: "57P01" } or { InnerException: IOException })
+        {
+            // On PostgreSQL, a higher term ends the session of a write that is in progress. The next write must then be rejected.
+            await PrintAsync($"disconnected {key}");
         }
     }
 

@@ -28,7 +28,7 @@ public sealed class PostgresTaskStoreTests : TaskStoreTests
 
             foreach (var child in children)
             {
-                Assert.Matches("^(refused|failed) ", (await child.ReadToEndAsync())[^1]);
+                Assert.StartsWith("refused", (await child.ReadToEndAsync())[^1], StringComparison.Ordinal);
             }
 
             Assert.Equal(before.Done, (await store.CountAsync(cancel)).Done);

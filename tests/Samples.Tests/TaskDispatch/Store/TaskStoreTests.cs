@@ -205,6 +205,10 @@ public abstract class TaskStoreTests : IAsyncLifetime
             catch (StaleTermException)
             {
             }
+            catch (DbException error) when (term < 4 && error is { SqlState: "57P01" } or { InnerException: IOException })
+            {
+                // On PostgreSQL, a higher term ends the session of a write that is in progress.
+            }
         }
     }
 
