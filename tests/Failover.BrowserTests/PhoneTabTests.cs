@@ -16,7 +16,10 @@ public sealed class PhoneTabTests(Chromium chromium, ComparisonProgram compariso
     public async ValueTask InitializeAsync()
     {
         _student = await OpenAsync(chromium);
-        await comparison.AddressAsync();
+
+        // A phone shows the number of phones only while no request is open, and a failed test can leave one behind.
+        await using var projector = await chromium.OpenAsync();
+        await new ComparisonView(projector).OpenIdleAsync(await comparison.AddressAsync());
     }
 
     public ValueTask DisposeAsync() => _student?.DisposeAsync() ?? ValueTask.CompletedTask;

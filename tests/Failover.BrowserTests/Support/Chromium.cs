@@ -1,9 +1,10 @@
 using Microsoft.Playwright;
+using Xunit.v3;
 
 namespace Failover.BrowserTests.Support;
 
 /// <summary>The installed Chromium, in headless mode. The tests are skipped if it is missing.</summary>
-public sealed class Chromium : IAsyncLifetime
+public sealed class Chromium : IAsyncLifetime, INotifyTestLifecycleAsync
 {
     /// <summary>Generous, because the machine may be busy.</summary>
     public const float TimeoutMs = 60_000;
@@ -53,6 +54,20 @@ public sealed class Chromium : IAsyncLifetime
         }
 
         _playwright?.Dispose();
+    }
+
+    public ValueTask OnTestStartingAsync(IXunitTest test) => ValueTask.CompletedTask;
+
+    /// <summary>
+    /// Closes the pages that a test has left open. xUnit does not dispose a test whose initialization failed, and its phones would still
+    /// be counted in the following tests.
+    /// </summary>
+    public async ValueTask OnTestFinishedAsync(IXunitTest test)
+    {
+        foreach (var context in _browser?.Contexts.ToArray() ?? [])
+        {
+            await context.DisposeAsync();
+        }
     }
 
     /// <summary>Skips the test if no browser is installed.</summary>
