@@ -56,7 +56,7 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
         var after = await WaitForAsync(column => (long)column["done"]! > done[(string)column["mode"]!] + TasksAfterRecovery);
         Assert.All(after, column => Assert.Equal((0, 0), ((int)column["lost"]!, (int)column["recordedTwice"]!)));
         await _view.ScreenshotAsync("lesson-majority-regained");
-        await _page.Button("Replay the election").ClickAsync();
+        await _page.OpenReplayAsync();
         await Expect(_page.Page.Locator("#phases")).ToContainTextAsync(new Regex("No majority.*Repair.*Majority.*Result"));
         _view.AssertClean();
     }
@@ -90,7 +90,7 @@ public sealed class ElectionTests(Chromium chromium, ComparisonProgram compariso
         var columns = await WaitForAsync(column => column["replay"] is not null);
         await Expect(_page.Page.Locator(".plot .electing")).Not.ToHaveCountAsync(0);
 
-        await _page.Button("Replay the election").ClickAsync();
+        await _page.OpenReplayAsync();
         await Expect(_page.Page.Locator("#replay-about")).Not.ToContainTextAsync("Step 1 of");
         await _page.Button("Pause").ClickAsync();
         await Expect(_page.Button("Play")).ToBeVisibleAsync();

@@ -125,6 +125,15 @@ internal sealed class ComparisonView(WatchedPage view)
         return false;
     });
 
+    /// <summary>Opens the replay. An open request hides the button, and a busy machine can cause one during any fault.</summary>
+    public Task OpenReplayAsync() => Eventually.TrueAsync("the replay is not open", async () =>
+    {
+        var button = Button("Replay the election");
+        await ApproveUntilAsync(button);
+        await ClickIfPresentAsync(button);
+        return await Page.Locator("#replay-title").IsVisibleAsync();
+    });
+
     /// <summary>Steps through the open replay from its start, and calls an action with the number of each step.</summary>
     public async Task StepThroughAsync(Func<int, Task> inspect)
     {
