@@ -131,9 +131,12 @@ wine_run() {
 
 count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null | awk '{ sum += $1 } END { print sum }'; }
 
+# Prints the name and the start of the message of each failed test.
+list_failures() { grep -A 6 '^failed [^ ]' "$scratch/log" 2>/dev/null | grep -vE '^( +(from|at) | *$|--)' | cut -c 1-200; }
+
 # Prints "N passed, N failed", with ", N skipped" if there are any, and exits.
 finish() {
-  local passed failed skipped hung
+  local passed failed skipped hung failures
   passed=$(count succeeded) failed=$(count failed) skipped=$(count skipped)
 
   # The log exists only if "dotnet test" ran, which some steps of .ci/long do not use.
@@ -146,6 +149,9 @@ finish() {
 
   # A failed build must not end with "0 failed".
   if ((status != 0 && passed + failed == 0)); then failed=1; fi
+
+  # A CI service may keep only the end of the output.
+  if failures=$(list_failures); then printf '\nthese tests failed:\n%s\n' "$failures"; fi
 
   # The test summary counts only tests that ended.
   if hung=$(cat "$scratch"/results/*_hang.log 2>/dev/null); then
