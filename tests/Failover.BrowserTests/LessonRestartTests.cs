@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Failover.BrowserTests;
 
 /// <summary>The lesson's server restarts under open pages. It starts fresh, so that its request numbers repeat after the restart.</summary>
+[LiveLesson]
 public sealed class LessonRestartTests(Chromium chromium)
 {
     private const string ShowsCurrentQrCode = """

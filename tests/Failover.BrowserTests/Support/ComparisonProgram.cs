@@ -7,6 +7,7 @@ namespace Failover.BrowserTests.Support;
 
 /// <summary>Runs the comparison program as a user does. It starts two clusters of three processes and serves the page.</summary>
 [CollectionDefinition]
+[LiveLesson]
 public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFixture<ComparisonProgram>
 {
     /// <summary>Six processes start at once, on a machine that may be busy.</summary>
